@@ -113,6 +113,12 @@ config:
   metricsServer:
     description: Whether metrics-server is installed, or none is; for example installed
     default: installed
+  hardened:
+    description: Whether the cluster has encrypted Secrets, an audit log, the Pod Security Standard baseline and the settings of the CIS benchmark; for example true
+    default: ""
+  encryptionKeyVersion:
+    description: "Version of the key that encrypts Secrets in etcd: 0 for none, and a higher number for a new key; for example 1"
+    default: ""
   allowCgroupV1:
     description: Whether nodes may run on cgroup v1, which Kubernetes otherwise refuses since 1.35; for example false
     default: ""

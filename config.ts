@@ -7,6 +7,7 @@ import type { ClusterConfig } from "./config/clusterConfig";
 import { containerdRules } from "./config/rules/containerd";
 import { controlPlaneFileRules } from "./config/rules/controlPlaneFiles";
 import { defaults, withDefaults } from "./config/defaults";
+import { encryptionRules } from "./config/rules/encryption";
 import { etcdRules } from "./config/rules/etcd";
 import { extraArgsRules } from "./config/rules/extraArgs";
 import { kubeletRules, kubeProxyRules } from "./config/rules/fields";
@@ -46,6 +47,7 @@ const rules: readonly Rule[] = [
     addressRules,
     extraArgsRules,
     controlPlaneFileRules,
+    encryptionRules,
     staticPodRules,
     leaderElectionRules,
     kubeletRules,

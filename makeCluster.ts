@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { throwAll } from "./base/problems";
 import { changeEffects } from "./changes/changeEffects";
 import { type ClusterFacts, facts, knownNodes, recorded } from "./changes/clusterFacts";
+import { keyVersionOf } from "./changes/encryption";
 import { type LastOutputs, rememberedOf } from "./changes/remembered";
 import { asksForRestore, neverRestored } from "./changes/restores";
 import { refusals } from "./changes/updateRules";
@@ -58,6 +59,7 @@ export async function makeCluster({ config, last, createPlatform, within }: Clus
             knownNodes: before === undefined || asked ? [] : knownNodes(before),
             renewals: after.renewals,
             admissions: before?.admissions ?? {},
+            keyVersion: keyVersionOf(before === undefined || asked ? after : before),
             now: new Date().toISOString(),
             origin,
             snapshot,

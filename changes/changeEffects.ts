@@ -8,6 +8,8 @@ import { namesWith } from "../config/key";
 import { keys } from "../config/keys";
 import { staticPods } from "../config/values/staticPods";
 import { parseVersion } from "../config/values/version";
+import { enforcesBaseline } from "../config/hardening";
+import { encryptionEffects } from "./encryption";
 import { anotherInFront, frontReplacing, lines, replacementEffects } from "./replacementEffects";
 import { platformChanges, readdressedNodes } from "./replacements";
 import { isRestored, restoreEffect } from "./restores";
@@ -53,6 +55,8 @@ function effectsOnNodes(before: ClusterFacts, after: ClusterFacts): string[] {
             ...(worker === undefined ? [] : lines(workers, worker, key)),
             ...(instances === undefined ? [] : lines(instancesOf(pools), instances, key)),
         ]),
+        ...podSecurityEffects(before, after),
+...encryptionEffects(before, after),
         ...sysctlEffects(before, after),
         ...poolEffects(before, after),
         ...(platform.effects ?? []),
@@ -161,6 +165,12 @@ function settingEffects(
             return effect === undefined ? [] : [{ key: `patches ${file}`, ...effect }];
         }),
     ];
+}
+
+function podSecurityEffects(before: ClusterFacts, after: ClusterFacts): string[] {
+    const [was, is] = [enforcesBaseline(before.settings), enforcesBaseline(after.settings)];
+    const effect = `new pods that break the Pod Security Standard baseline are ${is ? "refused" : "allowed"}`;
+    return was === is ? [] : lines(after.controlPlaneNodes, effect, "hardened");
 }
 
 /** All nodes take them at the same time. */

@@ -4,6 +4,7 @@ import { clusterKeys, keys } from "../config/keys";
 import { staticPods } from "../config/values/staticPods";
 import { compareVersions, parseVersion } from "../config/values/version";
 import { type ClusterFacts, recorded } from "./clusterFacts";
+import { secretsStayReadable } from "./encryption";
 import { engineRules, platformChanges, replacedNodes, replacementRules } from "./replacements";
 import { isRestored, namesOf, restoreRules } from "./restores";
 
@@ -31,6 +32,7 @@ type Rule = (before: ClusterFacts, after: ClusterFacts) => string[];
 const rules: readonly Rule[] = [
     immutableFields,
     tokensStay,
+    secretsStayReadable,
     (before, after) => [...(platformChanges(before, after).refusals ?? [])],
     controlPlanesStay,
     filesOfFlagsStay,

@@ -148,6 +148,15 @@ export interface KubeadmClusterArgs {
      */
     metricsServer?: pulumi.Input<string>;
     /**
+     * Whether the cluster has encrypted Secrets, an audit log, the Pod Security Standard `baseline` and the
+     * settings of the CIS benchmark.
+     */
+    hardened?: pulumi.Input<boolean>;
+    /**
+     * Version of the key that encrypts Secrets in etcd: 0 for none, and a higher number for a new key.
+     */
+    encryptionKeyVersion?: pulumi.Input<number>;
+    /**
      * Whether nodes may run on cgroup v1, which Kubernetes otherwise refuses since 1.35.
      */
     allowCgroupV1?: pulumi.Input<boolean>;

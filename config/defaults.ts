@@ -1,4 +1,6 @@
 import type { ClusterConfig } from "./clusterConfig";
+import { withEncryption } from "./encryption";
+import { withHardening } from "./hardening";
 import { namesWith, type NamesWith } from "./key";
 import { keys } from "./keys";
 import { autoscalingPools, poolsOf } from "./pools";
@@ -12,7 +14,7 @@ export const defaults = Object.fromEntries(
 
 /** The configuration of a stack with the defaults of what is not given. */
 export function withDefaults(stack: string, given: Partial<ClusterConfig>): ClusterConfig {
-    const config: ClusterConfig = {
+    const typed: ClusterConfig = {
         ...defaults,
         clusterName: stack,
         allowCgroupV1: false,
@@ -20,6 +22,7 @@ export function withDefaults(stack: string, given: Partial<ClusterConfig>): Clus
         controlPlaneTaints: ["node-role.kubernetes.io/control-plane:NoSchedule"],
         ...given,
     };
+    const config = withEncryption(withHardening(typed));
     const hasWorkers =
         poolsOf(config).some(({ role, nodes }) => role === "worker" && nodes.length > 0) ||
         autoscalingPools(config).length > 0;

@@ -229,6 +229,16 @@ export const clusterKeys = {
     },
     /** Whether metrics-server is `installed`, or `none` is. See [metrics](#metrics). */
     metricsServer: { type: "text", read: oneOf(["installed", "none"]), default: "installed" },
+    /**
+     * Whether the cluster has encrypted Secrets, an audit log, the Pod Security Standard `baseline` and the settings of the CIS
+     * benchmark. See [hardening](tasks/hardening.md).
+     */
+    hardened: { type: "boolean", read: trueOrFalse, absent: "`false`", example: "true" },
+    /**
+     * Version of the key that encrypts Secrets in etcd: 0 for none, and a higher number for a new key. See
+     * [encrypt Secrets](tasks/hardening.md#encrypt-secrets).
+     */
+    encryptionKeyVersion: { type: "number", read: wholeNumber, absent: "`1` with `hardened`, else `0`", example: "1", setting: {} },
     /** Whether nodes may run on cgroup v1, which Kubernetes otherwise refuses since 1.35. */
     allowCgroupV1: {
         type: "boolean",

@@ -84,3 +84,12 @@ export function filePatches(
 export function filePatch(pod: StaticPod): string {
     return `${componentOf[pod]}-controlPlaneFiles.json`;
 }
+
+/** Volumes with one more, by which the API server sees a folder of its machine in the same place. */
+export function withApiServerVolume(
+    volumes: ClusterConfig["extraVolumes"],
+    { name, folder, readOnly }: { readonly name: string; readonly folder: string; readonly readOnly: boolean },
+): ClusterConfig["extraVolumes"] {
+    const volume = { name, hostPath: folder, mountPath: folder, readOnly, pathType: "DirectoryOrCreate" };
+    return { ...volumes, apiServer: [...(volumes.apiServer ?? []), volume] };
+}

@@ -57,7 +57,7 @@ export const rules: readonly Rule[] = [
         problems: (resource) =>
             lacksFlag(resource, "encryption-provider-config")
                 ? [
-                      "the API server writes Secrets in plain; put an EncryptionConfiguration into controlPlaneFiles, " +
+                      "the API server writes Secrets in plain; set encryptionKeyVersion to 1, or put an EncryptionConfiguration into controlPlaneFiles, " +
                           "and name it in apiServerExtraArgs as encryption-provider-config",
                   ]
                 : [],
@@ -70,7 +70,7 @@ export const rules: readonly Rule[] = [
             lacksFlag(resource, "audit-policy-file") ||
             lacksFlag(resource, "audit-log-path", "audit-webhook-config-file")
                 ? [
-                      "there is no audit log; put a policy into controlPlaneFiles, and set audit-policy-file and " +
+                      "there is no audit log; set hardened to true, or put a policy into controlPlaneFiles, and set audit-policy-file and " +
                           "audit-log-path in apiServerExtraArgs",
                   ]
                 : [],

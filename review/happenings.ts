@@ -79,9 +79,9 @@ function noticed(nodes: readonly string[], what: string): string {
     ].join("; ");
 }
 
-/** Kubernetes has no downgrade, and a restore gives up what was written after the snapshot. */
+/** Kubernetes has no downgrade, nor has the key for Secrets, and a restore gives up what was written after the snapshot. */
 function isFinal(what: string, why: string): boolean {
-    return why.startsWith("kubernetesVersion") || why === "restoreFrom" || what.includes("is lost");
+    return /^(kubernetesVersion|encryptionKeyVersion)/.test(why) || why === "restoreFrom" || what.includes("is lost");
 }
 
 function group(steps: readonly Step[], op: string, what: string, final = false): Happening[] {

@@ -18,10 +18,11 @@ import { type LaneNode, turns } from "./lanes";
 import { LoadBalancer } from "../loadBalancer/loadBalancer";
 import { type JoinArgs, Node } from "../node/node";
 import { type NodeContext, nodeContext } from "../node/context";
-import { areKubeletsVerifiable } from "../node/serving";
+import { areKubeletsVerifiable } from "../../config/kubeletCertificates";
 import { Pki } from "../pki/pki";
 import type { Platform } from "../platforms/platform";
 import { type Machine, resourceNameOf } from "../machine/machine";
+import { encryptSecrets } from "./encryptSecrets";
 import { evictions } from "./restore";
 import { type Beginning, sendSnapshot } from "../etcd/sendSnapshot";
 import { userDataOf } from "../node/userData";
@@ -37,6 +38,8 @@ export interface ClusterArgs extends Beginning {
     readonly renewals: Readonly<Record<string, string>>;
     /** By node, which of its machines the last completed update left admitted. */
     readonly admissions: Readonly<Record<string, Admission>>;
+    /** Version of the key for Secrets that all API servers have when the update begins. @default 0 */
+    readonly keyVersion?: number;
     /** When this update began, ISO 8601. */
     readonly now: string;
     /** What names of addons begin with in the stack, as those of machines do. @default nothing */
@@ -120,7 +123,7 @@ export class Cluster extends pulumi.ComponentResource {
                 : [];
         // A new etcd is settled before the cluster is made on it, one that runs when the cluster is fit for it.
         const newEtcd = exists ? [] : (etcd?.settle([]) ?? []);
-        const ready = [...nodes.map(({ prepared }) => prepared), ...sent, ...newEtcd];
+        const ready = [...nodes.map(({ prepared }) => prepared), ...first.keys, ...sent, ...newEtcd];
         const initialized = first.initializeCluster(
             `${name}-init`,
             { after: exists ? "exists" : ready, snapshotChecksum: args.snapshot.checksum },
@@ -152,6 +155,7 @@ export class Cluster extends pulumi.ComponentResource {
         });
         const members = nodes.flatMap(({ member }) => member ?? []);
         settleDns(`${name}-dns`, members, { ...context, hasOneNode: hasOneNode(config) }, { parent: this });
+        encryptSecrets(`${name}-secrets`, nodes, context, this);
         if (config.cni !== "none") {
             const isRemoved = config.networkPolicies === "none";
             const policies = { manifest: networkPoliciesManifest(), isRemoved, ...onAdmin, dependsOn: members };
@@ -193,7 +197,7 @@ export class Cluster extends pulumi.ComponentResource {
 
 function makeNode(
     machine: Machine,
-    { config, platform, renewals, admissions, now }: ClusterArgs,
+    { config, platform, renewals, admissions, now, keyVersion }: ClusterArgs,
     context: NodeContext,
     parent: Cluster,
 ): Node {
@@ -201,7 +205,7 @@ function makeNode(
     const renewal = renewals[machine.name] ?? "";
     const admission = pulumi
         .unsecret(machine.identity)
-        .apply((identity) => admissionOf(admissions[machine.name], identity, now));
+        .apply((identity) => admissionOf(admissions[machine.name], identity, now, keyVersion));
     const { kubelet, containerd } = poolOf(config, machine.name) ?? { kubelet: {}, containerd: "" };
     const dependsOn = platform.wayToEndpoint;
     return new Node(

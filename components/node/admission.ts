@@ -3,6 +3,8 @@ export interface Admission {
     readonly machine: string;
     /** ISO 8601. */
     readonly since: string;
+    /** Version of the key for Secrets that all API servers had by then. @default 0 */
+    readonly keyVersion?: number;
 }
 
 /**
@@ -10,6 +12,6 @@ export interface Admission {
  * once an update was completed; until then each update admits the machine again, if it has not joined, since the token of
  * an earlier one may have ended.
  */
-export function admissionOf(recorded: Admission | undefined, machine: string, now: string): Admission {
-    return recorded?.machine === machine ? recorded : { machine, since: now };
+export function admissionOf(recorded: Admission | undefined, machine: string, now: string, keyVersion = 0): Admission {
+    return recorded?.machine === machine ? recorded : { machine, since: now, ...(keyVersion === 0 ? {} : { keyVersion }) };
 }

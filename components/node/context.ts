@@ -9,7 +9,7 @@ import { corednsPatch } from "../addons/coredns";
 import { kubeletConfiguration, kubeProxyConfiguration, mergeSettings, type Settings } from "./componentConfig";
 import { clientUrls } from "../etcd/steps";
 import type { ClusterConfigurationArgs } from "./kubeadmConfig";
-import { bringsCertificate } from "./serving";
+import { bringsCertificate } from "../../config/kubeletCertificates";
 import type { Sysctls } from "./sysctls";
 import { adminKubeconfig } from "../pki/kubeconfig";
 import type { CertificateAndKey, Pki } from "../pki/pki";
@@ -34,6 +34,8 @@ export interface NodeContext extends Downloads {
     readonly patches: Readonly<Record<string, string>>;
     /** Files for flags of the control plane by name. Secret. */
     readonly controlPlaneFiles: Readonly<Record<string, string>>;
+    /** Version of the newest key for Secrets; 0 for none. */
+    readonly encryptionKeyVersion: number;
     readonly cni: string;
     readonly allowCgroupV1: boolean;
     /** Kernel parameters by name. */
@@ -138,6 +140,7 @@ export function joiningContext(
         kubeProxyMode: config.kubeProxyMode,
         patches: { ...corednsPatch(config.patches, hasOneNode(config)), ...config.patches },
         controlPlaneFiles: config.controlPlaneFiles,
+        encryptionKeyVersion: config.encryptionKeyVersion ?? 0,
         cni: config.cni,
         allowCgroupV1: config.allowCgroupV1,
         sysctls: config.sysctls ?? {},

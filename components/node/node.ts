@@ -15,6 +15,7 @@ import {
     prepareValues,
     settleValues,
 } from "./steps";
+import { encryptionStep } from "./encryption";
 import { isServedByProgram } from "./serving";
 import { sysctlStep } from "./sysctls";
 import { type Machine, nodeNameOf } from "../machine/machine";
@@ -121,6 +122,8 @@ export interface JoinArgs {
 /** A machine that becomes a node. Its inputs are the node's description, which a preview shows field by field. */
 export class Node extends pulumi.ComponentResource {
     readonly prepared: RemoteScript;
+    /** Brings the keys for Secrets to a control plane, where there are any. */
+    readonly keys: readonly pulumi.Resource[];
     /** Sets kernel parameters, where any are configured. */
     private readonly sysctls: readonly pulumi.Resource[];
     /** The steps that end a change of a running node; there once it was told to join. */
@@ -143,6 +146,7 @@ export class Node extends pulumi.ComponentResource {
             { ...this.onMachine("run"), script, values, limitSeconds: 900 },
             { parent: this, dependsOn: [...args.dependsOn] },
         );
+        this.keys = encryptionStep(`${name}-keys`, "read", args, { parent: this, dependsOn: this.prepared });
         this.sysctls = sysctlStep(`${name}-sysctls`, args.machine, args.context.sysctls, this.prepared, {
             parent: this,
         });
@@ -193,7 +197,7 @@ export class Node extends pulumi.ComponentResource {
                 values: joinValues(this.args, token),
                 limitSeconds: 1500,
             },
-            { parent: this, dependsOn: [this.prepared, admitted] },
+            { parent: this, dependsOn: [this.prepared, ...this.keys, admitted] },
         );
         const drained = new RemoteScript(
             `${this.name}-drain`,
@@ -227,6 +231,11 @@ export class Node extends pulumi.ComponentResource {
             { parent: this, dependsOn: this.settled },
         );
         this.registerOutputs();
+    }
+
+    /** Has a control plane write Secrets with the newest key, after the steps by which all of them can read those. */
+    encrypt(after: readonly pulumi.Resource[]): RemoteScript[] {
+        return encryptionStep(`${this.name}-encrypt`, "write", this.args, { parent: this, dependsOn: [...after] });
     }
 
     get machine(): Machine {

@@ -1,7 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterConfig } from "../../config/clusterConfig";
-import { autoscalingPools, poolsOf } from "../../config/pools";
-import type { Settings } from "./componentConfig";
+import { bringsCertificate } from "../../config/kubeletCertificates";
 import type { JoiningArgs } from "./context";
 import type { CertificateAndKey, PkiFile } from "../pki/pki";
 
@@ -15,14 +13,6 @@ export const servingPatch: Readonly<Record<string, string>> = {
         tlsPrivateKeyFile: `/etc/kubernetes/${keyFile}`,
     }),
 };
-
-/** Whether settings of the kubelet, or patches for it, say with which certificate it answers. */
-export function bringsCertificate(kubelet: Settings, patches: Readonly<Record<string, string>> = {}): boolean {
-    const ofKubelet = Object.entries(patches).filter(([file]) => file.startsWith("kubeletconfiguration"));
-    return [JSON.stringify(kubelet), ...ofKubelet.map(([, content]) => content)].some((text) =>
-        /tlsCertFile|tlsPrivateKeyFile|serverTLSBootstrap/.test(text),
-    );
-}
 
 /** Whether the program signs the certificate of a node's kubelet. */
 export function isServedByProgram({ kubelet, context }: Pick<JoiningArgs, "kubelet" | "context">): boolean {
@@ -42,11 +32,3 @@ export function servingFiles(serving: CertificateAndKey | undefined): pulumi.Out
     });
 }
 
-/** Whether the program signs the certificates of all kubelets. Instances that join by themselves make their own. */
-export function areKubeletsVerifiable(config: ClusterConfig): boolean {
-    return (
-        autoscalingPools(config).length === 0 &&
-        !bringsCertificate(config.kubelet, config.patches) &&
-        !poolsOf(config).some(({ kubelet }) => bringsCertificate(kubelet))
-    );
-}

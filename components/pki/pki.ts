@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
 import type { Authority, AuthorityName, Leaf } from "./certificates";
 import {
@@ -51,6 +52,8 @@ export class Pki extends pulumi.ComponentResource {
     readonly etcdClient?: CertificateAndKey;
     /** With what steps of the program call external etcd. */
     readonly etcdSteps?: CertificateAndKey;
+    /** What the keys for Secrets are derived from. Secret; it goes to no machine. */
+    readonly encryptionSeed: pulumi.Output<string>;
 
     private readonly authorities: Record<AuthorityName, CertificateAndKey>;
 
@@ -71,6 +74,8 @@ export class Pki extends pulumi.ComponentResource {
             this.etcdClient = issue(`${name}-etcd-client`, this.ca("etcd"), client, this);
             this.etcdSteps = issue(`${name}-etcd-steps`, this.ca("etcd"), stepsCertificate, this);
         }
+        // Every cluster has it, so that no edit can lose a key.
+        this.encryptionSeed = new random.RandomPassword(`${name}-encryption-seed`, { length: 64, special: false }, { parent: this }).result;
         this.caCertHash = this.ca("kubernetes").certPem.apply(caCertHash);
         this.controlPlaneFiles = controlPlaneFiles(this.authorities, this.serviceAccountKey, this.etcdClient);
 

@@ -1,4 +1,5 @@
 import type { ClusterConfig } from "../clusterConfig";
+import { areKubeletsVerifiable } from "../kubeletCertificates";
 import { filePatch, filesFolder, pathsIn } from "../staticPodFiles";
 import type { ExtraArgs } from "../values/readers";
 import { meaningProblem } from "./flagValues";
@@ -64,7 +65,7 @@ export function extraArgsRules(config: ClusterConfig): string[] {
             const problem =
                 flagProblem(key, flag, value, config.kubernetesVersion) ??
                 fileProblem(key, flag, value, config) ??
-                nodeMaskProblem(flag, config);
+                kubeletAuthorityProblem(flag, config) ?? nodeMaskProblem(flag, config);
             return problem === undefined ? [] : [`${key}: ${flag}${problem}`];
         }),
     );
@@ -93,6 +94,12 @@ function flagProblem(key: ExtraArgsKey, flag: string, value: ExtraArgs[string], 
     return (
         tooNew(newFlags[flag] ?? 0, version) ?? valueProblem(kind, value) ?? meaningProblem(key, flag, [value].flat())
     );
+}
+
+function kubeletAuthorityProblem(flag: string, config: ClusterConfig): string | undefined {
+    return flag === "kubelet-certificate-authority" && !areKubeletsVerifiable(config)
+        ? " would refuse kubelets whose certificates the program does not sign, and logs and exec with them; leave it out"
+        : undefined;
 }
 
 /** What is wrong with the value of a flag, after its name: a text, or one for each time that the flag is given. */

@@ -38,8 +38,6 @@ export const ownFlags: Readonly<Record<ExtraArgsKey, Readonly<Record<string, str
         "etcd-keyfile": certificates,
         "etcd-prefix": "is where the cluster's data are in etcd, and another one has none of them; leave it out",
         "etcd-servers": byKubeadm,
-        "kubelet-certificate-authority":
-            "would refuse the certificates that kubelets sign for themselves, and logs and exec with them; leave it out",
         "kubelet-client-certificate": certificates,
         "kubelet-client-key": certificates,
         "proxy-client-cert-file": certificates,

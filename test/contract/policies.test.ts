@@ -57,11 +57,11 @@ describe("the policy pack, as the real engine runs it", function () {
 
             assert.deepEqual([...refused].sort(), [
                 "image-versions: the image coredns/coredns has no version; write one, such as coredns/coredns:1.2.3",
-                "secrets-in-etcd: the API server writes Secrets in plain; put an EncryptionConfiguration into " +
+                "secrets-in-etcd: the API server writes Secrets in plain; set encryptionKeyVersion to 1, or put an EncryptionConfiguration into " +
                     "controlPlaneFiles, and name it in apiServerExtraArgs as encryption-provider-config",
             ]);
             assert.deepEqual([...advice].sort(), [
-                "audit-log: there is no audit log; put a policy into controlPlaneFiles, and set audit-policy-file and " +
+                "audit-log: there is no audit log; set hardened to true, or put a policy into controlPlaneFiles, and set audit-policy-file and " +
                     "audit-log-path in apiServerExtraArgs",
                 "kubernetes-end-of-life: v1.35.9 gets its last fixes on 2027-02-28, in 89 days; " +
                     "set kubernetesVersion to the next minor",

@@ -10,6 +10,7 @@ settle_control_plane() {
   fi
   put_back_what_is_away
   describe_manifests
+  keep_encryption
   pull_images
   settle_certificates
   mapfile -t components < <(components_to_restart)
@@ -22,6 +23,15 @@ settle_control_plane() {
   fi
   remove_earlier_files
   settle_records
+}
+
+# The stack does not know of encryption that was begun in an update which did not complete.
+keep_encryption() {
+  local file=/etc/kubernetes/pulumi-kubeadm-encryption/config.yaml
+  [[ -e $file && $(grep --after-context 1 providers: "$file") == *secretbox* ]] || return 0
+  grep --quiet --fixed-strings "$file" "$described/kube-apiserver.yaml" ||
+    fail "its API server encrypts Secrets, and would lose the keys" "encryption was begun and taken back" \
+      "set encryptionKeyVersion to $(grep --count secretbox "$file"), then run \`pulumi up\` again"
 }
 
 # Files for flags are in another folder for other content; only what ran before has seen the earlier ones.

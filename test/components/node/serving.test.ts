@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { Cluster } from "../../../components/cluster/cluster";
-import { areKubeletsVerifiable } from "../../../components/node/serving";
+import { areKubeletsVerifiable } from "../../../config/kubeletCertificates";
 import { createPlatform } from "../../../components/platforms/platforms";
 import { neverRestored } from "../../../changes/restores";
 import { clusterOutputs } from "../../support/clusterOutputs";

@@ -79,7 +79,7 @@ remove_node() {
   remove_iptables_chains ip6tables
   phase "removing Kubernetes' files"
   # Beside kubeadm's there are files of the user's, which flags of the control plane name.
-  remove /etc/kubernetes/{manifests,pki,tmp} /etc/kubernetes/{admin,super-admin,kubelet,bootstrap-kubelet,controller-manager,scheduler}.conf
+  remove /etc/kubernetes/{manifests,pki,pulumi-kubeadm-encryption,tmp} /etc/kubernetes/{admin,super-admin,kubelet,bootstrap-kubelet,controller-manager,scheduler}.conf
   remove_state
   remove /var/lib/kubelet /var/log/pods /var/log/containers
   # A worker has no member of etcd; what is there is not the program's.
