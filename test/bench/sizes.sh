@@ -9,7 +9,7 @@ main() {
   local folder=$1 stack=$2
   shift 2
   ip link set lo up
-  ip route add local 172.30.78.0/24 dev lo
+  ip route add local 172.30.76.0/22 dev lo
   export SIMULATED=$folder/simulated PATH=$here/simulated:$PATH
   mkdir "$SIMULATED"
   "$here/../../node_modules/.bin/tsx" "$here/sizes.ts" "$folder" "$stack" "$SIMULATED" "$@"
