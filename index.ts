@@ -1,3 +1,4 @@
+import { leaveOutCallSites } from "./base/stackTraces";
 import { lastOutputsOfStack } from "./changes/lastOutputs";
 import { createPlatform } from "./components/platforms/platforms";
 import { readConfig } from "./config";
@@ -14,6 +15,7 @@ export = async () => {
     // The SDK keeps a stack trace of each of its promises, which is a quarter of the program's time.
     if (Error.stackTraceLimit === linesOfNode) {
         Error.stackTraceLimit = 0;
+        leaveOutCallSites();
     }
     const config = readConfig();
     const last = await lastOutputsOfStack();
