@@ -1,23 +1,23 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
 import { LocalWorkspace, type PulumiFn, type Stack } from "@pulumi/pulumi/automation";
 import { parse } from "yaml";
+import { textsOf } from "../../support/configOf";
 import "../../support/withoutStackTraces";
-import { makeStandIns } from "./standInPlugins";
+import { engineEnvironment } from "./engineEnvironment";
+import { standInLog } from "./standInPlugins";
 
 const project = join(__dirname, "../../..");
 
 /** A folder with the backend and the plugins of stacks on platform aws, where stand-ins make nothing and note everything. */
 export class AwsStacks {
     private readonly folder = mkdtempSync(join(tmpdir(), "aws-stacks-"));
+    private readonly environment: Readonly<Record<string, string>>;
 
     /** `plugins` are those that a stand-in stands for. */
     constructor(plugins: readonly string[]) {
-        ["bin", "home", "state"].forEach((each) => {
-            mkdirSync(join(this.folder, each));
-        });
-        makeStandIns(this.folder, plugins);
+        this.environment = engineEnvironment(this.folder, plugins);
         this.publish("ami-1");
     }
 
@@ -29,18 +29,11 @@ export class AwsStacks {
             { stackName: name, projectName: "pulumi-kubeadm", program },
             {
                 workDir: mkdtempSync(join(this.folder, "work-")),
-                envVars: {
-                    PATH: [join(this.folder, "bin"), process.env.PATH ?? ""].join(delimiter),
-                    PULUMI_HOME: join(this.folder, "home"),
-                    PULUMI_BACKEND_URL: `file://${join(this.folder, "state")}`,
-                    PULUMI_CONFIG_PASSPHRASE: "test",
-                    AWS_STAND_IN: this.folder,
-                },
+                envVars: { ...this.environment },
             },
         );
-        for (const [key, value] of Object.entries(config)) {
-            await stack.setConfig(key, { value: typeof value === "string" ? value : JSON.stringify(value) });
-        }
+        const values = Object.entries(textsOf(config)).map(([key, value]) => [key, { value }] as const);
+        await stack.setAllConfig(Object.fromEntries(values));
         const up = stack.up.bind(stack);
         stack.up = (options) => up(options).catch((error: unknown) => onlyIfUnreached(error, () => up(options)));
         return stack;
@@ -60,32 +53,28 @@ export class AwsStacks {
     async up(stack: Stack): Promise<string[]> {
         writeFileSync(join(this.folder, "log"), "");
         await stack.up();
-        return this.log();
+        return standInLog(this.folder);
     }
 
     /** The same of an update whose engine is killed at one of these lines. */
     async upAndKill(stack: Stack, line: string): Promise<string[]> {
         writeFileSync(join(this.folder, "log"), "");
         writeFileSync(join(this.folder, "kill"), line);
+        stack.workspace.envVars.PULUMI_SKIP_CHECKPOINTS = "false";
         const hasEnded = await stack.up().then(
             () => true,
             () => false,
         );
+        stack.workspace.envVars.PULUMI_SKIP_CHECKPOINTS = "true";
         if (hasEnded) {
             throw new Error(`the update ended and never came to: ${line}`);
         }
         await stack.cancel();
-        return this.log();
+        return standInLog(this.folder);
     }
 
     remove(): void {
         rmSync(this.folder, { recursive: true, force: true });
-    }
-
-    private log(): string[] {
-        return readFileSync(join(this.folder, "log"), "utf8")
-            .split("\n")
-            .filter((line) => line !== "");
     }
 }
 

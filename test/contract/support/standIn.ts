@@ -83,6 +83,8 @@ function attach(urn: string, { instance: before, networkInterface: seen }: Value
 
 /** The line at which the engine is killed. */
 const killer = join(folder, "kill");
+/** The line of a step that fails. */
+const failing = join(folder, "fail");
 
 function typeOf(urn: string): string {
     return urn.split("::")[2]?.split("$").at(-1) ?? "";
@@ -95,6 +97,10 @@ function note(what: string, urn: string): string {
     if (existsSync(killer) && readFileSync(killer, "utf8") === line) {
         rmSync(killer);
         process.kill(engine, "SIGKILL");
+    }
+    if (existsSync(failing) && readFileSync(failing, "utf8") === line) {
+        rmSync(failing);
+        throw new Error(`failed as it was told: ${line}`);
     }
     return name;
 }

@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
 
@@ -18,4 +18,11 @@ export function makeStandIns(folder: string, plugins: readonly string[]): void {
         const command = `cd '${project}' && NODE_PATH=node_modules exec node '${standIn}' ${plugin} "$@"`;
         writeFileSync(join(folder, "bin", `pulumi-resource-${plugin}`), `#!/bin/sh\n${command}\n`, { mode: 0o755 });
     }
+}
+
+/** What the stand-ins of a folder made, changed and ended: lines such as "make Instance machines-worker-1". */
+export function standInLog(folder: string): string[] {
+    return readFileSync(join(folder, "log"), "utf8")
+        .split("\n")
+        .filter((line) => line !== "");
 }

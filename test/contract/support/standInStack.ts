@@ -1,10 +1,11 @@
 import { spawnSync } from "node:child_process";
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
 import { stringify } from "yaml";
 import "../../support/withoutStackTraces";
-import { makeStandIns } from "./standInPlugins";
+import { engineEnvironment } from "./engineEnvironment";
+import { standInLog } from "./standInPlugins";
 
 const project = join(__dirname, "../../..");
 
@@ -12,13 +13,10 @@ const project = join(__dirname, "../../..");
 export class StandInStack {
     private readonly folder = mkdtempSync(join(tmpdir(), "stand-in-stack-"));
     private readonly file = join(this.folder, "Pulumi.dev.yaml");
+    private readonly environment = engineEnvironment(this.folder, ["command"]);
     private readonly salt: string;
 
     constructor() {
-        ["bin", "home", "state"].forEach((each) => {
-            mkdirSync(join(this.folder, each));
-        });
-        makeStandIns(this.folder, ["command"]);
         copyFileSync(join(project, "Pulumi.yaml"), join(this.folder, "Pulumi.yaml"));
         this.run(this.folder, "stack", "init", "dev");
         this.salt = readFileSync(this.file, "utf8");
@@ -34,6 +32,21 @@ export class StandInStack {
             throw new Error(`${stdout}${stderr}`);
         }
         return events;
+    }
+
+    /** The log of an update in which the step of this line fails. */
+    upAndFail(config: Readonly<Record<string, unknown>>, line: string, ...flags: readonly string[]): string[] {
+        writeFileSync(join(this.folder, "fail"), line);
+        const { status, stdout } = this.withConfig(config, "up", "--yes", "--skip-preview", ...flags);
+        if (status === 0 || !stdout.includes(`failed as it was told: ${line}`)) {
+            throw new Error(`the update did not fail at ${line}:\n${stdout}`);
+        }
+        return this.log();
+    }
+
+    /** What the last update made, changed and ended. */
+    log(): string[] {
+        return standInLog(this.folder);
     }
 
     /** What `npm run review` reads: the engine's preview as JSON, and its plan. */
@@ -53,6 +66,7 @@ export class StandInStack {
 
     private withConfig(config: Readonly<Record<string, unknown>>, ...command: readonly string[]) {
         const keys = Object.entries(config).map(([key, value]): [string, unknown] => [`pulumi-kubeadm:${key}`, value]);
+        writeFileSync(join(this.folder, "log"), "");
         writeFileSync(this.file, stringify({ config: Object.fromEntries(keys) }) + this.salt);
         return this.run(project, ...command, "--stack", "dev", "--config-file", this.file, "--skip-plugin-pre-install");
     }
@@ -60,14 +74,10 @@ export class StandInStack {
     private run(cwd: string, ...args: readonly string[]) {
         const env = {
             ...process.env,
-            PATH: [join(this.folder, "bin"), process.env.PATH ?? ""].join(delimiter),
-            PULUMI_HOME: join(this.folder, "home"),
-            PULUMI_BACKEND_URL: `file://${join(this.folder, "state")}?metadata=skip`,
-            PULUMI_CONFIG_PASSPHRASE: "test",
+            ...this.environment,
             PULUMI_PARALLEL: "64",
             // For flags that only debugging has, such as --event-log.
             PULUMI_DEBUG_COMMANDS: "true",
-            AWS_STAND_IN: this.folder,
         };
         // Node's own end is a socket, which cannot be opened by its name.
         const piped = ["-o", "pipefail", "-c", 'pulumi "$@" | cat', "bash", ...args];

@@ -1,0 +1,23 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import { makeStandIns } from "./standInPlugins";
+
+/** Makes a folder the home and the backend of engines, with stand-ins for these plugins. Gives their variables. */
+export function engineEnvironment(folder: string, plugins: readonly string[]): Record<string, string> {
+    ["bin", "home", "state"].forEach((each) => {
+        mkdirSync(join(folder, each));
+    });
+    // As `without_log` of scripts/environment.sh does.
+    writeFileSync(join(folder, "home", "logs"), "");
+    makeStandIns(folder, plugins);
+    return {
+        PATH: [join(folder, "bin"), process.env.PATH ?? ""].join(delimiter),
+        PULUMI_HOME: join(folder, "home"),
+        PULUMI_BACKEND_URL: `file://${join(folder, "state")}?metadata=skip`,
+        PULUMI_CONFIG_PASSPHRASE: "test",
+        // The state is written at the end alone, which makes a difference only to an engine that is killed.
+        PULUMI_SKIP_CHECKPOINTS: "true",
+        GOGC: "400",
+        AWS_STAND_IN: folder,
+    };
+}
