@@ -15,7 +15,8 @@ import type { Json } from "../config/values/readers";
 import { makeCluster } from "../makeCluster";
 import type { KubeadmClusterArgs, KubeadmHost } from "./args";
 import { configOf } from "./configOf";
-import { isMap, opened } from "./values";
+import { opened } from "../base/opened";
+import { isMap } from "./values";
 
 /** What the cluster gives to the program around it. */
 interface ClusterData extends Pick<

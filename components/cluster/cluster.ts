@@ -14,9 +14,9 @@ import { MetricsServer } from "../addons/metricsServer";
 import { networkPoliciesManifest } from "../addons/networkPolicies";
 import { settleDns } from "../addons/settleDns";
 import { adminKubeconfig } from "../pki/kubeconfig";
-import { type LaneNode, turns } from "./lanes";
+import { joinAll } from "./joinAll";
 import { LoadBalancer } from "../loadBalancer/loadBalancer";
-import { type JoinArgs, Node } from "../node/node";
+import { Node } from "../node/node";
 import { type NodeContext, nodeContext } from "../node/context";
 import { areKubeletsVerifiable } from "../../config/kubeletCertificates";
 import { Pki } from "../pki/pki";
@@ -223,23 +223,6 @@ function makeNode(
         },
         { parent },
     );
-}
-
-/** No node waits for another one to join; what can disturb a running node goes through lanes. */
-function joinAll(
-    nodes: readonly Node[],
-    lanes: readonly LaneNode[],
-    first: readonly pulumi.Resource[],
-    args: Omit<JoinArgs, "settlesAfter">,
-): void {
-    const before = turns(lanes);
-    const byName = new Map(nodes.map((node) => [node.machine.name, node]));
-    for (const node of nodes) {
-        const turn = before.get(node.machine.name);
-        const ahead = byName.get(turn?.after ?? "");
-        const step = turn?.until === "member" ? ahead?.member : ahead?.settled;
-        node.join({ ...args, settlesAfter: step === undefined ? first : [...first, step] });
-    }
 }
 
 function networkManifest({ cni, podSubnet }: ClusterConfig): Readonly<Record<string, string>> {

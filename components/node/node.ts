@@ -116,7 +116,7 @@ export interface JoinArgs {
     /** Steps on the admin machine and in the cluster. */
     readonly dependsOn: readonly pulumi.Resource[];
     /** What comes before this node may be disturbed. */
-    readonly settlesAfter: readonly pulumi.Resource[];
+    readonly settlesAfter: readonly pulumi.Input<pulumi.Resource>[];
 }
 
 /** A machine that becomes a node. Its inputs are the node's description, which a preview shows field by field. */

@@ -388,9 +388,23 @@ describe("the steps of a Cluster that runs", () => {
         ]);
     });
 
+    it("record the same of a worker whose turn has come, whether it is new or its pool has grown", async () => {
+        const recorded = await drainsAfter({ workerNodes: 3 }, nodes, clusterOutputs);
+
+        assert.deepEqual(recorded.slice(3), Array<string>(3).fill("control-plane-3-settle"));
+    });
+
+    /** A membership without output has not ended well, and is recorded by those who wait for it. */
+    const withoutMembers: typeof clusterOutputs = (resource) =>
+        resource.name.endsWith("-membership") ? {} : clusterOutputs(resource);
+
     /** For each node, the step of another one that must be done before it may be disturbed. */
-    async function drainsAfter(config: Record<string, unknown>, known: readonly string[]): Promise<string[]> {
-        const engine = await mockPulumi({ outputs: clusterOutputs });
+    async function drainsAfter(
+        config: Record<string, unknown>,
+        known: readonly string[],
+        outputs = withoutMembers,
+    ): Promise<string[]> {
+        const engine = await mockPulumi({ outputs });
         newCluster(config, { knownNodes: known });
         const drains = (await engine.resources()).filter(({ name }) => name.endsWith("-drain"));
         return drains.map(({ name, options }) => {
