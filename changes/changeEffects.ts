@@ -56,7 +56,7 @@ function effectsOnNodes(before: ClusterFacts, after: ClusterFacts): string[] {
             ...(instances === undefined ? [] : lines(instancesOf(pools), instances, key)),
         ]),
         ...podSecurityEffects(before, after),
-...encryptionEffects(before, after),
+        ...encryptionEffects(before, after),
         ...sysctlEffects(before, after),
         ...poolEffects(before, after),
         ...(platform.effects ?? []),

@@ -32,5 +32,9 @@ export function encryptionEffects(before: ClusterFacts, after: ClusterFacts): st
     const [from, to] = [keyVersionOf(before), keyVersionOf(after)];
     return from === to
         ? []
-        : lines(after.controlPlaneNodes, "all Secrets are written again with a new key", `encryptionKeyVersion ${from} to ${to}`);
+        : lines(
+              after.controlPlaneNodes,
+              "all Secrets are written again with a new key",
+              `encryptionKeyVersion ${from} to ${to}`,
+          );
 }

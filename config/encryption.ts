@@ -20,6 +20,10 @@ export function withEncryption(config: ClusterConfig): ClusterConfig {
         : {
               ...config,
               apiServerExtraArgs: { ...encryptionFlags, ...config.apiServerExtraArgs },
-              extraVolumes: withApiServerVolume(config.extraVolumes, { name: "encryption-keys", folder, readOnly: true }),
+              extraVolumes: withApiServerVolume(config.extraVolumes, {
+                  name: "encryption-keys",
+                  folder,
+                  readOnly: true,
+              }),
           };
 }

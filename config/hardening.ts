@@ -82,7 +82,11 @@ export function withHardening(config: ClusterConfig): ClusterConfig {
         extraVolumes:
             "audit-log-path" in given
                 ? config.extraVolumes
-                : withApiServerVolume(config.extraVolumes, { name: "hardened-audit", folder: auditFolder, readOnly: false }),
+                : withApiServerVolume(config.extraVolumes, {
+                      name: "hardened-audit",
+                      folder: auditFolder,
+                      readOnly: false,
+                  }),
         kubelet: { podPidsLimit: 16384, tlsCipherSuites: cipherSuites, tlsMinVersion, ...config.kubelet },
     };
 }

@@ -238,7 +238,13 @@ export const clusterKeys = {
      * Version of the key that encrypts Secrets in etcd: 0 for none, and a higher number for a new key. See
      * [encrypt Secrets](tasks/hardening.md#encrypt-secrets).
      */
-    encryptionKeyVersion: { type: "number", read: wholeNumber, absent: "`1` with `hardened`, else `0`", example: "1", setting: {} },
+    encryptionKeyVersion: {
+        type: "number",
+        read: wholeNumber,
+        absent: "`1` with `hardened`, else `0`",
+        example: "1",
+        setting: {},
+    },
     /** Whether nodes may run on cgroup v1, which Kubernetes otherwise refuses since 1.35. */
     allowCgroupV1: {
         type: "boolean",

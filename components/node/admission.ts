@@ -13,5 +13,7 @@ export interface Admission {
  * an earlier one may have ended.
  */
 export function admissionOf(recorded: Admission | undefined, machine: string, now: string, keyVersion = 0): Admission {
-    return recorded?.machine === machine ? recorded : { machine, since: now, ...(keyVersion === 0 ? {} : { keyVersion }) };
+    return recorded?.machine === machine
+        ? recorded
+        : { machine, since: now, ...(keyVersion === 0 ? {} : { keyVersion }) };
 }

@@ -28,5 +28,7 @@ export function encryptionStep(
         LEAST_VERSION: use === "write" ? encryptionKeyVersion : admission.apply(({ keyVersion = 0 }) => keyVersion),
     };
     const { connection, identity } = machine;
-    return [new RemoteScript(name, { connection, identity, script, values, limitSeconds: 1000, onUpdate: "run" }, opts)];
+    return [
+        new RemoteScript(name, { connection, identity, script, values, limitSeconds: 1000, onUpdate: "run" }, opts),
+    ];
 }

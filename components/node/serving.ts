@@ -31,4 +31,3 @@ export function servingFiles(serving: CertificateAndKey | undefined): pulumi.Out
         };
     });
 }
-

@@ -75,7 +75,11 @@ export class Pki extends pulumi.ComponentResource {
             this.etcdSteps = issue(`${name}-etcd-steps`, this.ca("etcd"), stepsCertificate, this);
         }
         // Every cluster has it, so that no edit can lose a key.
-        this.encryptionSeed = new random.RandomPassword(`${name}-encryption-seed`, { length: 64, special: false }, { parent: this }).result;
+        this.encryptionSeed = new random.RandomPassword(
+            `${name}-encryption-seed`,
+            { length: 64, special: false },
+            { parent: this },
+        ).result;
         this.caCertHash = this.ca("kubernetes").certPem.apply(caCertHash);
         this.controlPlaneFiles = controlPlaneFiles(this.authorities, this.serviceAccountKey, this.etcdClient);
 

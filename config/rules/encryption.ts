@@ -6,8 +6,10 @@ const highest = 1000;
 
 /** A version that counts keys, and no second configuration of encryption beside it. */
 export function encryptionRules({ encryptionKeyVersion: version = 0, apiServerExtraArgs }: ClusterConfig): string[] {
-    if (version < 0 || version > highest) {
-        return [`encryptionKeyVersion: ${version} is not between 0 and ${highest}; begin with 1, and add 1 for each new key`];
+    if (version > highest) {
+        return [
+            `encryptionKeyVersion: ${version} is not between 0 and ${highest}; begin with 1, and add 1 for each new key`,
+        ];
     }
     return Object.entries(encryptionFlags)
         .filter(([flag, value]) => version > 0 && apiServerExtraArgs[flag] !== value)

@@ -65,7 +65,8 @@ export function extraArgsRules(config: ClusterConfig): string[] {
             const problem =
                 flagProblem(key, flag, value, config.kubernetesVersion) ??
                 fileProblem(key, flag, value, config) ??
-                kubeletAuthorityProblem(flag, config) ?? nodeMaskProblem(flag, config);
+                kubeletAuthorityProblem(flag, config) ??
+                nodeMaskProblem(flag, config);
             return problem === undefined ? [] : [`${key}: ${flag}${problem}`];
         }),
     );

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { encryptionFile } from "../../../config/encryption";
 import { down, phases, type RunningNode, runningNode, sha256, state, wanted } from "../../support/runningNode";
 
 const mark = `${state}/kubelet-changes`;
@@ -19,6 +20,18 @@ describe("settle.sh", () => {
         assert.deepEqual(restarts(node), []);
         assert.equal(node.exists(mark), false);
     });
+
+    for (const [first, expected] of [
+        ["identity", /^$/],
+        ["secretbox", /repair: +set encryptionKeyVersion to 2/],
+    ] as const) {
+        it(`takes the keys for Secrets only from an API server that does not write with them: ${first}`, () => {
+            const node = runningNode("control-plane");
+            node.write(encryptionFile, `providers:\n- ${first}: {}\n- secretbox: {}\n`);
+
+            assert.match(node.settle().stderr, expected);
+        });
+    }
 
     it("compares a worker's programs and kubelet alone", () => {
         const node = runningNode("worker");

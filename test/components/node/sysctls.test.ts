@@ -1,14 +1,9 @@
 import assert from "node:assert/strict";
 import { gunzipSync } from "node:zlib";
-import { Cluster } from "../../../components/cluster/cluster";
-import { createPlatform } from "../../../components/platforms/platforms";
-import { neverRestored } from "../../../changes/restores";
 import { bastionKeyOf } from "../../support/awsOutputs";
-import { clusterOutputs } from "../../support/clusterOutputs";
-import { configOf } from "../../support/configOf";
-import { firstUpdate, newData } from "../../support/firstUpdate";
 import { hostsOf } from "../../support/hosts";
-import { type MockPulumi, mockPulumi } from "../../support/mockPulumi";
+import { mockCluster } from "../../support/mockCluster";
+import type { MockPulumi } from "../../support/mockPulumi";
 
 const sysctls = { "vm.max_map_count": 262144 };
 const nodes = ["control-plane-1", "worker-1"];
@@ -17,14 +12,14 @@ const ofHosts = { platform: "hosts", hosts: hostsOf(["load-balancer", ...nodes])
 describe("the step sysctls", () => {
     it("is on every node, and on none without the key", async () => {
         assert.deepEqual(
-            await stepsOf(await makeCluster({ sysctls })),
+            await stepsOf(await mockCluster({ sysctls })),
             nodes.map((node) => `${node}-sysctls`),
         );
-        assert.deepEqual(await stepsOf(await makeCluster({})), []);
+        assert.deepEqual(await stepsOf(await mockCluster({})), []);
     });
 
     it("runs again with other parameters and after each run of prepare, and is made anew only with its machine", async () => {
-        const { inputs, options } = await (await makeCluster({ sysctls })).resource("worker-1-sysctls");
+        const { inputs, options } = await (await mockCluster({ sysctls })).resource("worker-1-sysctls");
 
         assert.match(String(inputs.update), /bash -s -- update$/);
         assert.deepEqual(options.ignoreChanges, []);
@@ -35,21 +30,21 @@ describe("the step sysctls", () => {
     });
 
     it("comes before pods, and goes after them", async () => {
-        const { options } = await (await makeCluster({ sysctls })).resource("worker-1-admit");
+        const { options } = await (await mockCluster({ sysctls })).resource("worker-1-admit");
 
         assert.ok(options.dependsOn.some((urn) => urn.endsWith("::worker-1-sysctls")));
     });
 
     it("puts nothing back on a machine that is deleted, and does so on one that is cleared", async () => {
-        const local = await (await makeCluster({ sysctls })).resource("worker-1-sysctls");
-        const onHosts = await (await makeCluster({ ...ofHosts, sysctls })).resource("worker-1-sysctls");
+        const local = await (await mockCluster({ sysctls })).resource("worker-1-sysctls");
+        const onHosts = await (await mockCluster({ ...ofHosts, sysctls })).resource("worker-1-sysctls");
 
         assert.match(local.options.deletedWith, /::machines-worker-1$/);
         assert.equal(onHosts.options.deletedWith, "");
     });
 
     it("shows its parameters in the node's description", async () => {
-        const { inputs } = await (await makeCluster({ sysctls })).resource("worker-1");
+        const { inputs } = await (await mockCluster({ sysctls })).resource("worker-1");
 
         assert.deepEqual(inputs.sysctls, { "vm.max_map_count": "262144" });
     });
@@ -57,13 +52,4 @@ describe("the step sysctls", () => {
 
 async function stepsOf(engine: MockPulumi): Promise<string[]> {
     return (await engine.resources()).map(({ name }) => name).filter((name) => name.endsWith("-sysctls"));
-}
-
-async function makeCluster(given: Record<string, unknown>): Promise<MockPulumi> {
-    const engine = await mockPulumi({ outputs: clusterOutputs });
-    const config = configOf({ controlPlaneNodes: 1, workerNodes: 1, ...given });
-    const data = newData();
-    const platform = await createPlatform(config, { generations: {}, restore: neverRestored, hosts: {} }, data);
-    new Cluster("dev", { ...firstUpdate, config, platform, data });
-    return engine;
 }

@@ -24,6 +24,7 @@ describe("Pki", () => {
                 ["tls:index/locallySignedCert:LocallySignedCert", "pki-admin"],
                 ["tls:index/privateKey:PrivateKey", "pki-admin-key"],
                 ["tls:index/certRequest:CertRequest", "pki-admin-request"],
+                ["random:index/randomPassword:RandomPassword", "pki-encryption-seed"],
                 ["tls:index/selfSignedCert:SelfSignedCert", "pki-etcd"],
                 ["tls:index/privateKey:PrivateKey", "pki-etcd-key"],
                 ["tls:index/selfSignedCert:SelfSignedCert", "pki-front-proxy"],
@@ -143,6 +144,6 @@ describe("Pki", () => {
         const preview = await mockPulumi({ preview: true });
         new Pki("pki", { etcd: "stacked", renewBeforeDays: 90 });
 
-        assert.equal((await preview.resources()).length, 14);
+        assert.equal((await preview.resources()).length, 15);
     });
 });

@@ -247,10 +247,13 @@ describe("extra flags", () => {
         },
         {
             title: "the API server would not know its kubelets",
-            given: { apiServerExtraArgs: { "kubelet-certificate-authority": "/etc/kubernetes/pki/ca.crt" }, patches: {"kubeletconfiguration.yaml": "tlsCertFile: /etc/own.crt"} },
+            given: {
+                apiServerExtraArgs: { "kubelet-certificate-authority": "/etc/kubernetes/pki/ca.crt" },
+                patches: { "kubeletconfiguration.yaml": "tlsCertFile: /etc/own.crt" },
+            },
             expected: [
                 "apiServerExtraArgs: kubelet-certificate-authority would refuse kubelets whose certificates the program " +
-"does not sign, and logs and exec with them; leave it out",
+                    "does not sign, and logs and exec with them; leave it out",
             ],
         },
         ...(

@@ -1,0 +1,20 @@
+import { neverRestored } from "../../changes/restores";
+import { Cluster, type ClusterArgs } from "../../components/cluster/cluster";
+import { createPlatform } from "../../components/platforms/platforms";
+import { clusterOutputs } from "./clusterOutputs";
+import { configOf } from "./configOf";
+import { firstUpdate, newData } from "./firstUpdate";
+import { type MockPulumi, mockPulumi } from "./mockPulumi";
+
+/** The cluster `dev` under mocks: one control plane and one worker in their first update, unless the arguments differ. */
+export async function mockCluster(
+    given: Record<string, unknown>,
+    args: Partial<ClusterArgs> = {},
+): Promise<MockPulumi> {
+    const engine = await mockPulumi({ outputs: clusterOutputs });
+    const config = configOf({ controlPlaneNodes: 1, workerNodes: 1, ...given });
+    const data = newData();
+    const platform = await createPlatform(config, { generations: {}, restore: neverRestored, hosts: {} }, data);
+    new Cluster("dev", { ...firstUpdate, config, platform, data, ...args });
+    return engine;
+}
