@@ -73,7 +73,7 @@ export class AwsPools extends pulumi.ComponentResource {
         if (identity !== undefined) {
             for (const pool of pools) {
                 const group = `${tags.clusterName}-${pool.name}`;
-                const userData = userDataOf({ ...pool, parameter: this.parameter, group, hook });
+                const userData = userDataOf({ ...pool, parameter: this.parameter, group, hook: hook.name });
                 const template = this.makeTemplate(pool, userData, identity);
                 this.makeHook(pool, this.makeGroup(pool, group, template, [...members]), identity);
             }
@@ -136,6 +136,8 @@ export class AwsPools extends pulumi.ComponentResource {
                 // An update would wait for as many as it last knew of, which a scaler may have changed, and fail with a type
                 // that AWS has none of now.
                 waitForCapacityTimeout: "0",
+                // Its first instances start before a hook that is a resource of its own is there.
+                initialLifecycleHooks: [hook],
                 // New instances come first, and have joined before others go.
                 instanceRefresh: {
                     strategy: "Rolling",
@@ -147,23 +149,15 @@ export class AwsPools extends pulumi.ComponentResource {
                     ...scalerTags(pool, tags),
                 }).map(([key, value]) => ({ key, value, propagateAtLaunch: !key.startsWith(scaler) })),
             },
-            { parent: this, dependsOn },
+            // With other initial hooks it would be another group.
+            { parent: this, dependsOn, ignoreChanges: ["initialLifecycleHooks"] },
         );
     }
 
     /** Lets a group wait for each new instance, and its instances say that they have joined. */
     private makeHook({ name }: AwsPoolSpec, group: autoscaling.Group, { role }: Identity): void {
-        new autoscaling.LifecycleHook(
-            name,
-            {
-                name: hook,
-                autoscalingGroupName: group.name,
-                lifecycleTransition: "autoscaling:EC2_INSTANCE_LAUNCHING",
-                heartbeatTimeout: launchSeconds,
-                defaultResult: "ABANDON",
-            },
-            { parent: this },
-        );
+        // The provider never reads or changes an initial hook. This puts the same one again, and looks after it.
+        new autoscaling.LifecycleHook(name, { ...hook, autoscalingGroupName: group.name }, { parent: this });
         new iam.RolePolicy(
             `${name}-complete-launch`,
             { role: role.name, policy: allow("autoscaling:CompleteLifecycleAction", group.arn) },
@@ -218,10 +212,13 @@ export class AwsPools extends pulumi.ComponentResource {
 }
 
 /** The hook by which a group waits until an instance has joined. */
-const hook = "joined";
-
-/** How long it waits before it ends the instance and starts another: longer than an attempt of self-join.sh may take. */
-const launchSeconds = 3600;
+const hook = {
+    name: "joined",
+    lifecycleTransition: "autoscaling:EC2_INSTANCE_LAUNCHING",
+    // Seconds before it ends the instance and starts another: more than an attempt of self-join.sh may take.
+    heartbeatTimeout: 3600,
+    defaultResult: "ABANDON",
+};
 
 /** From when an instance has joined until pods have begun to move there; before that AWS ends none in its place. */
 const warmupSeconds = 120;

@@ -124,6 +124,14 @@ describe("AwsPools", () => {
             capacityRebalance: true,
             defaultInstanceWarmup: 120,
             waitForCapacityTimeout: "0",
+            initialLifecycleHooks: [
+                {
+                    name: "joined",
+                    lifecycleTransition: "autoscaling:EC2_INSTANCE_LAUNCHING",
+                    heartbeatTimeout: 3600,
+                    defaultResult: "ABANDON",
+                },
+            ],
             instanceRefresh: {
                 strategy: "Rolling",
                 preferences: { minHealthyPercentage: 100, maxHealthyPercentage: 110 },
@@ -161,6 +169,12 @@ describe("AwsPools", () => {
             { Effect: "Allow", Action: "autoscaling:CompleteLifecycleAction", Resource: "arn of gpu" },
         ]);
         assert.equal((await engine.resource("gpu-complete-launch")).inputs["role"], "name of pools");
+    });
+
+    it("keep a group that was made without the hook of its first instances", async () => {
+        const { options } = await find(await make([gpu]), types.group, "gpu");
+
+        assert.deepEqual(options.ignoreChanges, ["initialLifecycleHooks"]);
     });
 
     it("keep the image that their instances were born with", async () => {
