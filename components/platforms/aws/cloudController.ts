@@ -91,11 +91,8 @@ function podSpec(clusterName: string): Record<string, unknown> {
         nodeSelector: { "node-role.kubernetes.io/control-plane": "" },
         priorityClassName: "system-node-critical",
         serviceAccountName: name,
-        tolerations: [
-            { key: "node.cloudprovider.kubernetes.io/uninitialized", operator: "Exists", effect: "NoSchedule" },
-            { key: "node-role.kubernetes.io/control-plane", operator: "Exists", effect: "NoSchedule" },
-            { key: "node.kubernetes.io/not-ready", operator: "Exists", effect: "NoSchedule" },
-        ],
+        // No node takes pods until it runs, so no taint of control planes may keep it away.
+        tolerations: [{ operator: "Exists" }],
         containers: [
             {
                 name: "aws-cloud-controller-manager",

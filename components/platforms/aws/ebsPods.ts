@@ -1,8 +1,12 @@
+import { parseTaint } from "../../../base/taint";
+
 export interface EbsArgs {
     readonly clusterName: string;
     readonly region: string;
     /** How many control planes there are, on which the controller runs. */
     readonly controlPlanes: number;
+    /** "key=value:Effect" or "key:Effect". */
+    readonly controlPlaneTaints: readonly string[];
 }
 
 /** AWS' EBS CSI driver, with the sidecars that its release was tested with. Digests are those of all architectures. */
@@ -44,7 +48,8 @@ const unprivileged = {
 const socketMount = { name: "socket", mountPath: "/csi" };
 
 /** What makes, attaches and resizes volumes, where the role of control planes is. */
-export function controllerDeployment({ clusterName, region, controlPlanes }: EbsArgs): Record<string, unknown> {
+export function controllerDeployment(args: EbsArgs): Record<string, unknown> {
+    const { clusterName, region, controlPlanes } = args;
     const selector = { ...labels, app: "ebs-csi-controller" };
     return {
         apiVersion: "apps/v1",
@@ -64,9 +69,7 @@ export function controllerDeployment({ clusterName, region, controlPlanes }: Ebs
                     nodeSelector: { "node-role.kubernetes.io/control-plane": "" },
                     priorityClassName: "system-cluster-critical",
                     serviceAccountName: controllerAccount,
-                    tolerations: [
-                        { key: "node-role.kubernetes.io/control-plane", operator: "Exists", effect: "NoSchedule" },
-                    ],
+                    tolerations: tolerationsOf(args.controlPlaneTaints),
                     securityContext: {
                         runAsNonRoot: true,
                         runAsUser: 1000,
@@ -112,6 +115,13 @@ export function controllerDeployment({ clusterName, region, controlPlanes }: Ebs
             },
         },
     };
+}
+
+/** Not of all taints: the controller must leave a node that is drained or dead. */
+function tolerationsOf(taints: readonly string[]): Record<string, string>[] {
+    return [...new Set(["node-role.kubernetes.io/control-plane:NoSchedule", ...taints])]
+        .map(parseTaint)
+        .map(({ key, effect }) => ({ key, operator: "Exists", effect }));
 }
 
 const nodeSelector = { ...labels, app: "ebs-csi-node" };

@@ -100,6 +100,7 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
             clusterName: config.clusterName,
             region,
             controlPlanes: config.controlPlaneNodes,
+            controlPlaneTaints: config.controlPlaneTaints,
         });
         grant(name, addons, this.iam, parent);
         this.kubeletArgs = addons.kubeletArgs;

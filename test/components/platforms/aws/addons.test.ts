@@ -19,7 +19,7 @@ interface PodSpec {
     readonly hostNetwork: boolean;
     readonly nodeSelector: Readonly<Record<string, string>>;
     readonly serviceAccountName: string;
-    readonly tolerations: readonly { readonly key: string }[];
+    readonly tolerations: readonly unknown[];
     readonly containers: readonly { readonly image: string; readonly args: readonly string[] }[];
 }
 interface Policy {
@@ -49,16 +49,9 @@ describe("cloudControllerManifest", () => {
         assert.deepEqual(pod.nodeSelector, { "node-role.kubernetes.io/control-plane": "" });
     });
 
-    it("starts before there is a pod network and on nodes that it has not seen yet", () => {
+    it("starts before there is a pod network and whatever taints a control plane has", () => {
         assert.equal(pod?.hostNetwork, true);
-        assert.deepEqual(
-            pod.tolerations.map(({ key }) => key),
-            [
-                "node.cloudprovider.kubernetes.io/uninitialized",
-                "node-role.kubernetes.io/control-plane",
-                "node.kubernetes.io/not-ready",
-            ],
-        );
+        assert.deepEqual(pod.tolerations, [{ operator: "Exists" }]);
     });
 
     it("runs a pinned version that looks after nodes, and neither routes nor load balancers", () => {

@@ -42,7 +42,8 @@ interface Statement {
     readonly Condition?: { readonly StringEquals: Readonly<Record<string, string>> };
 }
 
-const args = { clusterName: "prod", region: "eu-central-1", controlPlanes: 3 };
+const controlPlaneTaints = ["node-role.kubernetes.io/control-plane:NoSchedule"];
+const args = { clusterName: "prod", region: "eu-central-1", controlPlanes: 3, controlPlaneTaints };
 const all = manifests(args);
 const controller = podOf("Deployment");
 const node = podOf("DaemonSet");
@@ -101,6 +102,16 @@ describe("ebsManifest", () => {
             container(controller, "ebs-plugin").ports?.map(({ hostPort }) => hostPort),
             [9808],
         );
+    });
+
+    it("runs the controller on control planes with taints of one's own", () => {
+        const own = ["dedicated=control:NoSchedule", "node-role.kubernetes.io/control-plane:NoExecute"];
+
+        assert.deepEqual(deploymentOf({ ...args, controlPlaneTaints: own }).spec.template.spec.tolerations, [
+            { key: "node-role.kubernetes.io/control-plane", operator: "Exists", effect: "NoSchedule" },
+            { key: "dedicated", operator: "Exists", effect: "NoSchedule" },
+            { key: "node-role.kubernetes.io/control-plane", operator: "Exists", effect: "NoExecute" },
+        ]);
     });
 
     it("mounts volumes on every node, which it asks Kubernetes about and not the metadata service", () => {
