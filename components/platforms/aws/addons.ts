@@ -1,7 +1,12 @@
 import * as iam from "@pulumi/aws/iam";
 import type * as pulumi from "@pulumi/pulumi";
 import type { AwsAddon } from "./settings";
-import { cloudControllerKubeletArgs, cloudControllerManifest, cloudControllerPolicy } from "./cloudController";
+import {
+    type CloudControllerArgs,
+    cloudControllerKubeletArgs,
+    cloudControllerManifest,
+    cloudControllerPolicy,
+} from "./cloudController";
 import { ebsManifest, ebsPolicy } from "./ebs";
 import type { EbsArgs } from "./ebsPods";
 import { ecrCredentialProvider, ecrPolicy } from "./ecr";
@@ -16,7 +21,7 @@ export interface AwsAddons
     readonly nodePolicies: Readonly<Record<string, string>>;
 }
 
-export function awsAddons(names: readonly AwsAddon[], args: EbsArgs): AwsAddons {
+export function awsAddons(names: readonly AwsAddon[], args: CloudControllerArgs & EbsArgs): AwsAddons {
     const { clusterName } = args;
     const hasController = names.includes("cloud-controller");
     const hasEcr = names.includes("ecr");
@@ -24,7 +29,7 @@ export function awsAddons(names: readonly AwsAddon[], args: EbsArgs): AwsAddons 
     return {
         kubeletArgs: hasController ? cloudControllerKubeletArgs : {},
         addons: {
-            ...(hasController ? { "aws-cloud-controller": cloudControllerManifest(clusterName) } : {}),
+            ...(hasController ? { "aws-cloud-controller": cloudControllerManifest(args) } : {}),
             ...(hasEbs ? { "aws-ebs-csi": ebsManifest(args) } : {}),
         },
         ...(hasEcr ? { credentialProvider: ecrCredentialProvider } : {}),

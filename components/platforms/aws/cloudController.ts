@@ -1,8 +1,21 @@
+import type { KubernetesMinor } from "../../../base/software";
 import { multiDocument, yamlDocument } from "../../../base/yamlDocument";
 import { policy } from "./policy";
 
-/** AWS' cloud controller manager. Its minors go with those of Kubernetes, and a newer one works with an older cluster. */
-export const cloudControllerVersion = "1.37.0";
+/**
+ * Images of AWS' cloud controller manager, which may not be newer than the API servers. Not each of its releases has an
+ * image; these are the ones that KubeOne pins.
+ */
+const tags: Readonly<Record<string, string>> = {
+    "1.35": "v1.35.2@sha256:5a5d4e5942ad078a184c12bf5435f8226ccb157ee15e9e1f87c183a4bf4b8f1a",
+    "1.36": "v1.36.1@sha256:bea2cdab2bf136f7fe69ca1767c9cda2b28a6470bf908bda299ec34764fd7ed4",
+    "1.37": "v1.37.0@sha256:af3cbf70e40471e334bacddb7f35bf7ade422bf2f23bc4b47513bea3f3ef1875",
+} satisfies Record<KubernetesMinor, string>;
+
+export interface CloudControllerArgs {
+    readonly clusterName: string;
+    readonly kubernetesVersion: string;
+}
 
 /** Flags of the kubelet on a node that waits for the cloud controller manager. */
 export const cloudControllerKubeletArgs = { "cloud-provider": "external" } as const;
@@ -28,8 +41,8 @@ export const cloudControllerPolicy = policy([
 ]);
 
 /** The cloud controller manager on the control planes, as `kubectl apply` takes it. */
-export function cloudControllerManifest(clusterName: string): string {
-    const resources = [account, clusterRole, clusterRoleBinding, authenticationReader, daemonSet(clusterName)];
+export function cloudControllerManifest(args: CloudControllerArgs): string {
+    const resources = [account, clusterRole, clusterRoleBinding, authenticationReader, daemonSet(args)];
     return multiDocument(...resources.map(yamlDocument));
 }
 
@@ -70,7 +83,7 @@ const authenticationReader = {
     subjects: [serviceAccount],
 };
 
-function daemonSet(clusterName: string): Record<string, unknown> {
+function daemonSet(args: CloudControllerArgs): Record<string, unknown> {
     return {
         apiVersion: "apps/v1",
         kind: "DaemonSet",
@@ -78,12 +91,12 @@ function daemonSet(clusterName: string): Record<string, unknown> {
         spec: {
             selector: { matchLabels: labels },
             updateStrategy: { type: "RollingUpdate" },
-            template: { metadata: { labels }, spec: podSpec(clusterName) },
+            template: { metadata: { labels }, spec: podSpec(args) },
         },
     };
 }
 
-function podSpec(clusterName: string): Record<string, unknown> {
+function podSpec({ clusterName, kubernetesVersion }: CloudControllerArgs): Record<string, unknown> {
     return {
         // It is what lets a pod network reach a node at all, and the instance's role answers to the host only.
         hostNetwork: true,
@@ -96,7 +109,7 @@ function podSpec(clusterName: string): Record<string, unknown> {
         containers: [
             {
                 name: "aws-cloud-controller-manager",
-                image: `registry.k8s.io/provider-aws/cloud-controller-manager:v${cloudControllerVersion}`,
+                image: imageOf(kubernetesVersion),
                 args: [
                     "--v=2",
                     "--cloud-provider=aws",
@@ -110,4 +123,12 @@ function podSpec(clusterName: string): Record<string, unknown> {
             },
         ],
     };
+}
+
+function imageOf(kubernetesVersion: string): string {
+    const tag = tags[kubernetesVersion.split(".", 2).join(".")];
+    if (tag === undefined) {
+        throw new Error(`no cloud controller manager is known for Kubernetes ${kubernetesVersion}`);
+    }
+    return `registry.k8s.io/provider-aws/cloud-controller-manager:${tag}`;
 }

@@ -98,6 +98,7 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
         this.iam = new AwsIam(name, { roles, tags }, parent);
         const addons = awsAddons(config.awsAddons, {
             clusterName: config.clusterName,
+            kubernetesVersion: config.kubernetesVersion,
             region,
             controlPlanes: config.controlPlaneNodes,
             controlPlaneTaints: config.controlPlaneTaints,

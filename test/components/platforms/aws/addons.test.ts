@@ -1,10 +1,7 @@
 import assert from "node:assert/strict";
 import { parse, parseAllDocuments } from "yaml";
-import {
-    cloudControllerManifest,
-    cloudControllerPolicy,
-    cloudControllerVersion,
-} from "../../../../components/platforms/aws/cloudController";
+import { kubernetesParts } from "../../../../base/software";
+import { cloudControllerManifest, cloudControllerPolicy } from "../../../../components/platforms/aws/cloudController";
 import { ecrCredentialProvider, ecrPolicy } from "../../../../components/platforms/aws/ecr";
 
 interface Manifest {
@@ -26,7 +23,8 @@ interface Policy {
     readonly Statement: readonly { readonly Action: string | readonly string[] }[];
 }
 
-const all = parseAllDocuments(cloudControllerManifest("prod")).map((each) => each.toJS() as Manifest);
+const args = { clusterName: "prod", kubernetesVersion: "1.37.1" };
+const all = parseAllDocuments(cloudControllerManifest(args)).map((each) => each.toJS() as Manifest);
 const pod = all.find(({ kind }) => kind === "DaemonSet")?.spec?.template.spec;
 
 describe("cloudControllerManifest", () => {
@@ -54,12 +52,17 @@ describe("cloudControllerManifest", () => {
         assert.deepEqual(pod.tolerations, [{ operator: "Exists" }]);
     });
 
-    it("runs a pinned version that looks after nodes, and neither routes nor load balancers", () => {
+    Object.keys(kubernetesParts).forEach((minor) => {
+        it(`runs an image of ${minor} in a cluster of ${minor}, pinned by its digest`, () => {
+            const manifest = cloudControllerManifest({ ...args, kubernetesVersion: `${minor}.4` });
+
+            assert.equal(/\/cloud-controller-manager:v(1\.\d+)\.\d+@sha256:[0-9a-f]{64}\b/.exec(manifest)?.[1], minor);
+        });
+    });
+
+    it("looks after nodes, and neither routes nor load balancers", () => {
         const [container] = pod?.containers ?? [];
-        assert.equal(
-            container?.image,
-            `registry.k8s.io/provider-aws/cloud-controller-manager:v${cloudControllerVersion}`,
-        );
+        assert.ok(container !== undefined);
         assert.ok(container.args.includes("--controllers=cloud-node-controller,cloud-node-lifecycle-controller"));
         assert.ok(container.args.includes("--cluster-name=prod"));
         assert.ok(container.args.includes("--configure-cloud-routes=false"));
