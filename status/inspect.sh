@@ -12,6 +12,7 @@ main() {
   report_etcd
   report_snapshots
   report_network
+  report_shutdown
   report_backends
   report_address
   report_files
@@ -185,6 +186,18 @@ dns_answers() {
     [[ $answer != *0 ]] || return 0
   done
   return 1
+}
+
+# Whether a kubelet that is to end its pods at a shutdown holds logind's lock for it. One that did not get it runs all the same.
+report_shutdown() {
+  local locks
+  grep --quiet --no-messages '^shutdownGracePeriod: .*[1-9]' "$kubelet_config" || return 0
+  locks=$(systemd-inhibit --list --no-pager 2>/dev/null) || return 0
+  if [[ $locks == *kubelet* ]]; then
+    line shutdown yes
+  else
+    line shutdown no
+  fi
 }
 
 # Name, state and last check of each server behind this load balancer.

@@ -82,6 +82,8 @@ export interface MachineReport {
     readonly snapshots: Snapshots | undefined;
     /** Undefined on a machine that is no node. */
     readonly network: Network | undefined;
+    /** Whether a shutdown waits for the kubelet; missing where it has no grace period, or logind does not answer. */
+    readonly delaysShutdown?: boolean;
     readonly backends: readonly Backend[];
     /** Whether the machine has the virtual address; undefined where it does not share it. */
     readonly hasVirtualAddress: boolean | undefined;
@@ -108,6 +110,7 @@ export function parseReport(text: string): MachineReport {
         "etcd",
         "snapshots",
         "network",
+        "shutdown",
         "backend",
         "address",
         "record",
@@ -124,6 +127,7 @@ export function parseReport(text: string): MachineReport {
     const [record] = of("record");
     const [snapshots] = of("snapshots");
     const [network] = of("network");
+    const [shutdown] = of("shutdown");
     const [address] = of("address");
     return {
         services: of("service").map(([name = "", state = "", running = "", installed = ""]) => ({
@@ -141,6 +145,7 @@ export function parseReport(text: string): MachineReport {
         etcd: etcd.length === 0 ? undefined : Object.fromEntries(etcd),
         snapshots: snapshots === undefined ? undefined : snapshotsOf(snapshots),
         network: network === undefined ? undefined : networkOf(network),
+        ...(shutdown === undefined ? {} : { delaysShutdown: shutdown[0] === "yes" }),
         backends: of("backend").map(([name = "", state = "", check = ""]) => ({ name, state, check })),
         hasVirtualAddress: address === undefined ? undefined : address[0] === "yes",
         recordedFiles: record?.[0] === undefined || record[0] === "" ? undefined : Number(record[0]),

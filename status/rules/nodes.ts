@@ -16,7 +16,12 @@ export const nodeRule: Rule = (described, seen) => {
     return [
         ...apiAnswers(described, seen),
         ...(nodes === undefined ? [] : [...strangers(described, nodes, seen.at), ...conditions(described, nodes)]),
-        ...nodesOf(described).flatMap((machine) => [...versions(machine, seen), ...components(machine, seen)]),
+        ...uninitialized(nodes ?? [], seen.at),
+        ...nodesOf(described).flatMap((machine) => [
+            ...versions(machine, seen),
+            ...components(machine, seen),
+            ...shutdown(machine, seen),
+        ]),
     ];
 };
 
@@ -65,6 +70,31 @@ function strangers(described: Described, nodes: readonly NodeObject[], at: Date)
             };
             return [...shortages(node), ...(node.kubeletVersion === version ? [] : [old])];
         });
+}
+
+/** Such a node is Ready all the same. */
+function uninitialized(nodes: readonly NodeObject[], at: Date): Finding[] {
+    return nodes
+        .filter(({ taints }) => taints.includes("node.cloudprovider.kubernetes.io/uninitialized"))
+        .filter(({ since }) => at.getTime() - since.getTime() >= changeMilliseconds)
+        .map(({ name }) => ({
+            severity: "wrong",
+            section: "nodes",
+            subject: name,
+            what: "takes no pods, since no cloud controller has initialized it",
+            repair: "see the pods of the cloud controller manager and their logs: npm run kubectl -- get pods --namespace kube-system",
+        }));
+}
+
+function shutdown({ name: subject }: DescribedMachine, seen: Seen): Finding[] {
+    const finding: Finding = {
+        severity: "note",
+        section: "nodes",
+        subject,
+        what: "has a shutdownGracePeriod, and a shutdown would not wait for its pods",
+        repair: "systemctl restart kubelet, on the machine; if it stays, journalctl -u kubelet --grep shutdown says why",
+    };
+    return reportOf(seen, subject)?.delaysShutdown === false ? [finding] : [];
 }
 
 function shortages({ name: subject, pressures }: NodeObject): Finding[] {

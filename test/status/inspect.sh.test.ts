@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { mkdirSync, symlinkSync } from "node:fs";
 import { dirname } from "node:path";
+import { parseReport } from "../../status/report";
 import { type FakeNode, fakeNode } from "../support/fakeNode";
 import { programScript } from "../support/programScripts";
 
@@ -76,6 +77,22 @@ describe("inspect.sh", () => {
             query,
             /127\.0\.0\.1\/53 && printf '\\x00\\x36.*\\x0akubernetes\\x07default\\x03svc\\x07cluster\\x05local\\x00/,
         );
+    });
+
+    const lock = "echo 'kubelet 0 root 77 kubelet shutdown Kubelet needs time to handle node shutdown delay'";
+    [
+        { title: "a kubelet that delays a shutdown", period: "1m30s", logind: lock, expected: true },
+        { title: "a kubelet that should delay a shutdown and does not", period: "1m30s", logind: "", expected: false },
+        { title: "nothing of a shutdown without a grace period", period: "0s", logind: "", expected: undefined },
+        { title: "nothing of a shutdown without logind", period: "1m30s", logind: "exit 1", expected: undefined },
+    ].forEach(({ title, period, logind, expected }) => {
+        it(`reports ${title}`, () => {
+            node.write("/var/lib/kubelet/config.yaml", `shutdownGracePeriod: ${period}\n`);
+            node.stub("timeout", "exit 124");
+            node.stub("systemd-inhibit", logind);
+
+            assert.equal(parseReport([...report(), "end"].join("\n")).delaysShutdown, expected);
+        });
     });
 
     it("asks a process that runs another program than the installed one", () => {

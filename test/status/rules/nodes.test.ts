@@ -6,6 +6,7 @@ import { valueOf } from "../../../status/learnt";
 
 const described = describedCluster();
 const nodes = valueOf(seenCluster(described).api)?.nodes ?? [];
+const uninitialized = { taints: ["node.cloudprovider.kubernetes.io/uninitialized"] };
 
 /** The nodes of a healthy cluster with changes of one. */
 function nodesWith(name: string, changes: Partial<NodeObject>): NodeObject[] {
@@ -22,6 +23,25 @@ describe("the rule of nodes", () => {
             title: "tells a node that is not Ready, in the words of its condition",
             seen: { api: nodesWith("worker-1", { isReady: false, message: "Kubelet stopped posting." }) },
             expected: ["wrong, nodes, worker-1: is not Ready: Kubelet stopped posting."],
+        },
+        {
+            title: "tells nodes that have waited long for a cloud controller",
+            seen: {
+                api: [
+                    ...nodesWith("worker-1", uninitialized),
+                    ...selfJoined({ ...uninitialized, name: "i-1", selfJoinedFor: "batch" }),
+                    ...selfJoined({ ...uninitialized, name: "i-2", selfJoinedFor: "batch", since: now }),
+                ],
+            },
+            expected: [
+                "wrong, nodes, worker-1: takes no pods, since no cloud controller has initialized it",
+                "wrong, nodes, i-1: takes no pods, since no cloud controller has initialized it",
+            ],
+        },
+        {
+            title: "notes a kubelet that would cut its pods off at a shutdown",
+            seen: { machines: { "worker-1": { delaysShutdown: false }, "worker-2": { delaysShutdown: true } } },
+            expected: ["note, nodes, worker-1: has a shutdownGracePeriod, and a shutdown would not wait for its pods"],
         },
         {
             title: "tells a machine that is no node",
