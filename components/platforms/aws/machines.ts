@@ -3,7 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import { type AwsMachineSpec, kindOfInstance } from "./plan";
 import { named, type Tags } from "./tags";
-import { loginUser, userData, type UserDataArgs } from "./userData";
+import { instanceUserData, loginUser, type UserDataArgs } from "./userData";
 import type { Connection, Machine } from "../../machine/machine";
 
 /**
@@ -177,7 +177,7 @@ function userDataOf({ spec, hasEtcd, login }: AwsMachineArgs, hostKey: tls.Priva
         pulumi
             .all([login.publicKeyOpenssh, hostKey.privateKeyOpenssh, hostKey.publicKeyOpenssh])
             .apply(([authorizedKey, privateKey, hostPublicKey]) =>
-                userData({ ...plain, authorizedKey, hostKey: privateKey, hostPublicKey }),
+                instanceUserData({ ...plain, authorizedKey, hostKey: privateKey, hostPublicKey }),
             ),
     );
 }

@@ -10,6 +10,19 @@ export const loginUser = "admin";
 // All steps of a large cluster come over the bastion at the same moment; the default turns connections away from the tenth.
 const sshd = "MaxStartups 200\nMaxSessions 200\nPasswordAuthentication no\n";
 
+// To a node everybody is the bastion, which OpenSSH 9.8 and newer shut out after a few failed logins. An older one does not
+// start with the keyword.
+const noPenalties =
+    "if sshd -G -o PerSourcePenalties=no >/dev/null 2>&1; then " +
+    "echo 'PerSourcePenalties no' >/etc/ssh/sshd_config.d/pulumi-kubeadm-penalties.conf; fi";
+
+// An unattended upgrade restarts networkd, which then takes away the routes and rules of a pod network.
+const networkd = {
+    path: "/etc/systemd/networkd.conf.d/50-pulumi-kubeadm.conf",
+    permissions: "0644",
+    content: "[Network]\nManageForeignRoutes=no\nManageForeignRoutingPolicyRules=no\n",
+};
+
 /** What Kubernetes calls, and the images of Debian and Ubuntu do not all have. */
 const packages = {
     node: ["conntrack", "curl", "ethtool", "iptables", "nftables", "openssl", "socat"],
@@ -29,9 +42,28 @@ export interface UserDataArgs {
     readonly hostPublicKey: string;
 }
 
-/** What cloud-init does when a machine is born: one user, one key that opens it, and the host key that it is known by. */
+/**
+ * What cloud-init does when a machine is born: one user, one key that opens it, and the host key that it is known by.
+ * Other programs give it to machines that other bytes may replace.
+ */
 export function userData(args: UserDataArgs): string {
-    const document = yamlDocument({
+    return `#cloud-config\n${yamlDocument(cloudConfig(args))}`;
+}
+
+/** The same for an instance of platform aws, which keeps the user data that it was born with. */
+export function instanceUserData(args: UserDataArgs): string {
+    const config = cloudConfig(args);
+    const ofNode = {
+        bootcmd: [...config.bootcmd, ["sh", "-c", noPenalties]],
+        write_files: [...config.write_files, networkd],
+    };
+    // cloud-init's schema refuses an empty list of types; where keys are given, it makes none anyway.
+    const document = yamlDocument({ ...config, ssh_genkeytypes: undefined, ...(args.kind === "node" ? ofNode : {}) });
+    return `#cloud-config\n${document}`;
+}
+
+function cloudConfig(args: UserDataArgs): Record<string, unknown> & Record<"bootcmd" | "write_files", unknown[]> {
+    return {
         hostname: args.name,
         preserve_hostname: false,
         manage_etc_hosts: true,
@@ -64,6 +96,5 @@ export function userData(args: UserDataArgs): string {
                 : []),
         ],
         ...(args.hasEtcdDisk ? { runcmd: [["bash", etcdDiskPath]] } : {}),
-    });
-    return `#cloud-config\n${document}`;
+    };
 }

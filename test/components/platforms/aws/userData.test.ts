@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { parse } from "yaml";
-import { userData, type UserDataArgs } from "../../../../components/platforms/aws/userData";
+import { instanceUserData, userData, type UserDataArgs } from "../../../../components/platforms/aws/userData";
+import { fakeNode } from "../../../support/fakeNode";
 
 const args: UserDataArgs = {
     name: "control-plane-1",
@@ -34,7 +36,7 @@ describe("the user data of a machine", () => {
         const { ssh_keys, ssh_deletekeys, ssh_genkeytypes } = parsed(args);
 
         assert.deepEqual(ssh_keys, { ed25519_private: args.hostKey, ed25519_public: "ssh-ed25519 BBBB host" });
-        assert.deepEqual([ssh_deletekeys, ssh_genkeytypes], [true, []]);
+        assert.deepEqual([ssh_deletekeys, ssh_genkeytypes], [true, undefined]);
     });
 
     it("names it, and installs what the checks of a node ask for", () => {
@@ -58,7 +60,7 @@ describe("the user data of a machine", () => {
     });
 
     it("lets steps in while it still boots", () => {
-        assert.deepEqual(parsed(args).bootcmd, [["rm", "--force", "/run/nologin"]]);
+        assert.deepEqual(parsed(args).bootcmd[0], ["rm", "--force", "/run/nologin"]);
     });
 
     it("lets the steps of a large cluster come over a bastion at once", () => {
@@ -71,8 +73,40 @@ describe("the user data of a machine", () => {
         assert.match(write_files[0]?.content ?? "", /^MaxStartups 200\n/);
     });
 
+    it("has networkd leave the routes and rules of a pod network alone", () => {
+        const file = parsed(args).write_files.find(({ path }) => path.startsWith("/etc/systemd/networkd.conf.d/"));
+
+        assert.equal(file?.content, "[Network]\nManageForeignRoutes=no\nManageForeignRoutingPolicyRules=no\n");
+    });
+
+    [
+        { title: "turns off the penalties of an sshd that has them", sshd: "", expected: "PerSourcePenalties no\n" },
+        { title: "says nothing of penalties to an sshd that would not start", sshd: "exit 255", expected: undefined },
+    ].forEach(({ title, sshd, expected }) => {
+        it(title, () => {
+            const node = fakeNode();
+            node.stub("sshd", sshd);
+            node.write("/etc/ssh/sshd_config.d/.keep");
+
+            const { status } = node.run({ render: () => parsed(args).bootcmd[1]?.at(-1) ?? "" }, {});
+
+            assert.equal(status, 0);
+            assert.equal(node.files()["/etc/ssh/sshd_config.d/pulumi-kubeadm-penalties.conf"], expected);
+        });
+    });
+
+    it("keeps the penalties of the bastion, which the internet reaches", () => {
+        assert.doesNotMatch(instanceUserData({ ...args, kind: "other" }), /Penalties/);
+    });
+
+    it("keeps its bytes for other programs, whose clouds replace a machine for others", () => {
+        const text = userData({ ...args, hasEtcdDisk: false });
+
+        assert.equal(createHash("sha256").update(text).digest("hex").slice(0, 16), "2e6a9a0df53d91e9");
+    });
+
     it("begins as cloud-init expects, and is within EC2's limit of 16384 bytes", () => {
-        const text = userData({ ...args, hostKey: "x".repeat(600) });
+        const text = instanceUserData({ ...args, hostKey: "x".repeat(600) });
 
         assert.match(text, /^#cloud-config\n/);
         assert.ok(Buffer.byteLength(text) < 16384 - 2048, `${Buffer.byteLength(text)} bytes`);
@@ -81,5 +115,5 @@ describe("the user data of a machine", () => {
 
 function parsed(given: UserDataArgs): CloudConfig {
     // A key that is missing makes a test fail.
-    return parse(userData(given)) as CloudConfig;
+    return parse(instanceUserData(given)) as CloudConfig;
 }
