@@ -39,13 +39,13 @@ export function permissionsOf(config: ClusterConfig): Permissions[] {
             "RunInstances TerminateInstances ModifyInstanceAttribute CreateTags",
         ),
         // A larger disk is another size of the volume.
-        ec2("instance", "volume/vol-0123456789abcdef0", "ModifyVolume"),
+        ec2("instance", "volume/vol-0123456789abcdef0", "ModifyVolume CreateTags"),
         ...(nodeSpecs(config, {}).some(({ isSpot }) => isSpot) ? [spotRequest] : []),
         ec2(
             "securityGroup",
             "security-group/sg-0123456789abcdef0",
             "CreateSecurityGroup DeleteSecurityGroup AuthorizeSecurityGroupIngress AuthorizeSecurityGroupEgress " +
-                "ModifySecurityGroupRules RevokeSecurityGroupIngress RevokeSecurityGroupEgress",
+                "ModifySecurityGroupRules RevokeSecurityGroupIngress RevokeSecurityGroupEgress CreateTags",
         ),
         ...(config.etcd === "external" ? [networkInterface] : []),
         ...(ownVpc ? network : []),
@@ -64,29 +64,29 @@ const spotRequest = ec2("instance", "spot-instances-request/sir-01234567", "Canc
 const networkInterface = ec2(
     "networkInterface",
     "network-interface/eni-0123456789abcdef0",
-    "CreateNetworkInterface DetachNetworkInterface DeleteNetworkInterface",
+    "CreateNetworkInterface DetachNetworkInterface DeleteNetworkInterface CreateTags",
 );
 
 const network = [
-    ec2("vpc", "vpc/vpc-0123456789abcdef0", "CreateVpc ModifyVpcAttribute DeleteVpc"),
-    ec2("subnet", "subnet/subnet-0123456789abcdef0", "CreateSubnet DeleteSubnet"),
+    ec2("vpc", "vpc/vpc-0123456789abcdef0", "CreateVpc ModifyVpcAttribute DeleteVpc CreateTags"),
+    ec2("subnet", "subnet/subnet-0123456789abcdef0", "CreateSubnet DeleteSubnet CreateTags"),
     ec2(
         "internetGateway",
         "internet-gateway/igw-0123456789abcdef0",
-        "CreateInternetGateway AttachInternetGateway DetachInternetGateway DeleteInternetGateway",
+        "CreateInternetGateway AttachInternetGateway DetachInternetGateway DeleteInternetGateway CreateTags",
     ),
-    ec2("natGateway", "natgateway/nat-0123456789abcdef0", "CreateNatGateway DeleteNatGateway"),
+    ec2("natGateway", "natgateway/nat-0123456789abcdef0", "CreateNatGateway DeleteNatGateway CreateTags"),
     ec2(
         "routeTable",
         "route-table/rtb-0123456789abcdef0",
-        "CreateRouteTable CreateRoute AssociateRouteTable DisassociateRouteTable DeleteRoute DeleteRouteTable",
+        "CreateRouteTable CreateRoute AssociateRouteTable DisassociateRouteTable DeleteRoute DeleteRouteTable CreateTags",
     ),
 ];
 
 const addresses = ec2(
     "eip",
     "elastic-ip/eipalloc-0123456789abcdef0",
-    "AllocateAddress AssociateAddress DisassociateAddress ReleaseAddress",
+    "AllocateAddress AssociateAddress DisassociateAddress ReleaseAddress CreateTags",
 );
 
 const balancer = "net/machines-api-0123456/0123456789abcdef";
@@ -142,7 +142,7 @@ const pools = [
     ec2(
         "launchTemplate",
         "launch-template/lt-0123456789abcdef0",
-        "CreateLaunchTemplate CreateLaunchTemplateVersion DeleteLaunchTemplate",
+        "CreateLaunchTemplate CreateLaunchTemplateVersion DeleteLaunchTemplate CreateTags",
     ),
     need(
         "autoscaling",
@@ -219,7 +219,7 @@ export async function lookAtPermissions(config: ClusterConfig): Promise<Permissi
                 }))
                 .filter(({ actions }) => actions.length > 0),
             unclear: {
-                actions: unclearActions,
+                actions: [...new Set(unclearActions)],
                 keys: [...new Set(unclear.flatMap(({ missingContextKeys }) => missingContextKeys))],
             },
         };

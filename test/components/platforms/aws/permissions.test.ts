@@ -74,7 +74,22 @@ describe("the permissions that a cluster needs", () => {
             ),
             [],
         );
-        assert.equal(new Set(actions).size, actions.length);
+        const asked = all.flatMap((each) => each.actions.map((action) => `${action} ${each.example}`));
+        assert.equal(new Set(asked).size, asked.length);
+    });
+
+    it("are those to tag each type of EC2 that is made with tags", () => {
+        const workerPools = { batch: { autoscaling: { min: 0, max: 3 } } };
+
+        const tagged = permissionsOf(aws({ etcd: "external", workerPools }))
+            .filter(({ actions }) => actions.includes("ec2:CreateTags"))
+            .map(({ example }) => /([\w-]+)\//.exec(example)?.[1]);
+
+        assert.equal(
+            tagged.join(" "),
+            "instance volume security-group network-interface vpc subnet internet-gateway natgateway route-table " +
+                "elastic-ip launch-template",
+        );
     });
 
     it("are those of a change too, on what AWS checks them with", () => {
