@@ -23,7 +23,14 @@ export const existingBastion = {
 
 /** What AWS says of the VPC vpc-1a, in which any subnet is, in the zone of its last letter. */
 export const anyVpc = {
-    "aws:ec2/getVpc:getVpc": () => ({ cidrBlock: "10.9.0.0/16", enableDnsSupport: true, enableDnsHostnames: true }),
+    "aws:ec2/getVpc:getVpc": () => ({
+        cidrBlock: "10.9.0.0/16",
+        cidrBlockAssociations: [{ cidrBlock: "10.9.0.0/16", state: "associated" }],
+        dhcpOptionsId: "dopt-1a",
+        enableDnsSupport: true,
+        enableDnsHostnames: true,
+    }),
+    "aws:ec2/getVpcDhcpOptions:getVpcDhcpOptions": () => ({ domainNameServers: ["AmazonProvidedDNS"] }),
     "aws:ec2/getSubnet:getSubnet": ({ id }: Record<string, unknown>) => ({
         id,
         vpcId: "vpc-1a",

@@ -8,6 +8,7 @@ import { AwsBastion } from "./bastion";
 import { diskProblems, lookAtDisks } from "./disks";
 import { AwsDns } from "./dns";
 import { existingBastion } from "./existingBastion";
+import { vpcWarnings } from "./existingVpc";
 import { AwsIam, type IamRole } from "./iam";
 import { AwsLoadBalancer } from "./loadBalancer";
 import { AwsMachine } from "./machines";
@@ -231,9 +232,10 @@ export async function createAwsPlatform(
         await pulumi.log.info(unchecked);
     }
     // Who looks after a cluster may be allowed less than who makes one.
-    await Promise.all((exists ? missing : []).map((problem) => pulumi.log.warn(problem)));
+    const warnings = [...(exists ? missing : []), ...vpcWarnings(config, seen.vpc, exists)];
+    await Promise.all(warnings.map((warning) => pulumi.log.warn(warning)));
     throwAll(`what Pulumi.${pulumi.getStack()}.yaml asks of AWS`, [
-        ...awsProblems(config, asked, seen),
+        ...awsProblems(config, asked, seen, exists),
         ...diskProblems(config.clusterName, asked.machines, disks),
         ...(exists ? [] : missing),
     ]);

@@ -6,7 +6,7 @@ import * as ssm from "@pulumi/aws/ssm";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 import { messageOf } from "../../../config/values/readers";
-import { overlap, parseSubnet } from "../../../base/subnet";
+import { lookAtVpc, vpcProblems, type VpcSeen } from "./existingVpc";
 import { imageParameter } from "./images";
 import type { AwsMachineSpec } from "./plan";
 import type { AwsPoolSpec } from "./pools";
@@ -21,13 +21,6 @@ export interface TypeSeen {
     readonly hypervisor: string;
     /** Zones that have it. */
     readonly zones: readonly string[];
-}
-
-/** What AWS says of a VPC that is there. */
-export interface VpcSeen {
-    readonly cidr: string;
-    readonly hasDns: boolean;
-    readonly subnets: Readonly<Record<string, { readonly vpcId: string; readonly zone: string }>>;
 }
 
 /** What AWS has for a cluster, before anything is made. */
@@ -113,36 +106,20 @@ async function lookAtQuota(): Promise<number | undefined> {
     }
 }
 
-async function lookAtVpc({ awsVpc: vpc }: ClusterConfig): Promise<VpcSeen | undefined> {
-    if (!("id" in vpc)) {
-        return undefined;
-    }
-    const ids = [...vpc.privateSubnets, ...vpc.publicSubnets];
-    const [seen, subnets] = await Promise.all([
-        ec2.getVpc({ id: vpc.id }),
-        Promise.all(ids.map((id) => ec2.getSubnet({ id }))),
-    ]);
-    return {
-        cidr: seen.cidrBlock,
-        hasDns: seen.enableDnsSupport && seen.enableDnsHostnames,
-        subnets: Object.fromEntries(subnets.map(({ id, vpcId, availabilityZone: zone }) => [id, { vpcId, zone }])),
-    };
-}
-
 async function newestImage({ awsImage, awsArchitecture }: ClusterConfig): Promise<string> {
     const name = imageParameter(awsImage, awsArchitecture);
     return name === undefined ? awsImage : (await ssm.getParameter({ name })).value;
 }
 
-/** Why AWS cannot give what a configuration asks for. */
-export function awsProblems(config: ClusterConfig, asked: AwsAsked, seen: AwsSeen): string[] {
+/** Why AWS cannot give what a configuration asks for; `exists` says that its cluster runs. */
+export function awsProblems(config: ClusterConfig, asked: AwsAsked, seen: AwsSeen, exists = false): string[] {
     return [
         ...config.awsZones
             .filter((zone) => !seen.zones.includes(zone))
             .map((zone) => `awsZones: ${zone} is no zone of ${seen.region}; it has ${seen.zones.join(", ")}`),
         ...typeProblems(config, placesOf(config, asked), seen),
         ...quotaProblems(asked.machines, seen),
-        ...vpcProblems(config, seen),
+        ...vpcProblems(config, seen.vpc, exists),
     ];
 }
 
@@ -201,34 +178,4 @@ function quotaProblems(specs: readonly AwsMachineSpec[], { types, vcpuQuota, reg
                   `ask AWS to raise the quota ${standardQuota.quotaCode}, or use fewer or smaller machines`,
           ]
         : [];
-}
-
-function vpcProblems(
-    { awsVpc: vpc, awsZones, podSubnet, serviceSubnet }: ClusterConfig,
-    { vpc: seen }: AwsSeen,
-): string[] {
-    if (!("id" in vpc) || seen === undefined) {
-        return [];
-    }
-    const subnets = [vpc.privateSubnets, vpc.publicSubnets].flatMap((list) =>
-        list.map((id, index) => ({ id, wanted: awsZones[index] ?? "", found: seen.subnets[id] })),
-    );
-    return [
-        ...Object.entries({ podSubnet, serviceSubnet })
-            .filter(([, cidr]) => overlap(parseSubnet(cidr), parseSubnet(seen.cidr)))
-            .map(([key, cidr]) => `${key}: ${cidr} overlaps ${seen.cidr} of ${vpc.id}; choose subnets that are apart`),
-        ...(seen.hasDns
-            ? []
-            : [
-                  `awsVpc: ${vpc.id} has DNS support or DNS host names off, and nodes need the name of the API server; turn them on`,
-              ]),
-        ...subnets.flatMap(({ id, wanted, found }) => {
-            if (found?.vpcId !== vpc.id) {
-                return [`awsVpc: ${id} is no subnet of ${vpc.id}`];
-            }
-            return found.zone === wanted
-                ? []
-                : [`awsVpc: ${id} is in ${found.zone}, and its place in the list is that of ${wanted}`];
-        }),
-    ];
 }

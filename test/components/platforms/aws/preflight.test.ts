@@ -22,7 +22,9 @@ const seen: AwsSeen = {
 };
 const vpcSeen = {
     cidr: "10.9.0.0/16",
+    secondaryCidrs: [],
     hasDns: true,
+    otherResolvers: [],
     subnets: {
         "subnet-1a": { vpcId: "vpc-1a", zone: zones[0] ?? "" },
         "subnet-1b": { vpcId: "vpc-1a", zone: zones[1] ?? "" },

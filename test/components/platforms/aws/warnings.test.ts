@@ -1,0 +1,72 @@
+import assert from "node:assert/strict";
+import { mock } from "node:test";
+import { neverRestored } from "../../../../changes/restores";
+import { createPlatform } from "../../../../components/platforms/platforms";
+import { anyVpc, awsOutputs, awsResults, zones } from "../../../support/awsOutputs";
+import { configOf } from "../../../support/configOf";
+import { newData } from "../../../support/firstUpdate";
+import { mockPulumi } from "../../../support/mockPulumi";
+
+const getVpc = "aws:ec2/getVpc:getVpc";
+const getOptions = "aws:ec2/getVpcDhcpOptions:getVpcDhcpOptions";
+const subnets = ["subnet-1a", "subnet-1b"];
+const existing = { awsVpc: { id: "vpc-1a", privateSubnets: subnets, publicSubnets: subnets } };
+
+describe("the preview of platform aws", () => {
+    afterEach(() => {
+        mock.reset();
+    });
+
+    it("warns of nothing in a VPC that fits", async () => {
+        assert.deepEqual(await warningsOf(existing), []);
+    });
+
+    it("refuses a new cluster whose pods overlap a secondary network of its VPC", async () => {
+        await assert.rejects(
+            warningsOf(existing, secondNetwork("associated")),
+            /podSubnet: 10.244.0.0\/16 overlaps 10.244.0.0\/20 of vpc-1a; choose subnets that are apart/,
+        );
+    });
+
+    it("only warns of that in a cluster that runs", async () => {
+        assert.deepEqual(await warningsOf(existing, secondNetwork("associated"), true), [
+            "podSubnet: 10.244.0.0/16 overlaps 10.244.0.0/20 of vpc-1a; pods may not reach machines there",
+        ]);
+    });
+
+    it("does not count a network that the VPC has given up", async () => {
+        assert.deepEqual(await warningsOf(existing, secondNetwork("disassociated")), []);
+    });
+
+    it("warns a new cluster of resolvers that are not the VPC's own", async () => {
+        const answers = { [getOptions]: () => ({ domainNameServers: ["192.0.2.53", "10.9.0.2"] }) };
+
+        assert.deepEqual(await warningsOf(existing, answers), [
+            "awsVpc: machines of vpc-1a ask 192.0.2.53 for names, and only the VPC's own resolver knows that of the " +
+                "API server; have it forwarded there, or use AmazonProvidedDNS in the DHCP options",
+        ]);
+    });
+
+    it("goes on where the DHCP options may not be read", async () => {
+        assert.deepEqual(await warningsOf(existing, { [getOptions]: () => assert.fail("AccessDenied") }), []);
+    });
+});
+
+function secondNetwork(state: string): Parameters<typeof awsResults>[0] {
+    const cidrBlockAssociations = [{ cidrBlock: "10.244.0.0/20", state }];
+    return { [getVpc]: () => ({ ...anyVpc[getVpc](), cidrBlockAssociations }) };
+}
+
+async function warningsOf(
+    given: Record<string, unknown>,
+    answers: Parameters<typeof awsResults>[0] = {},
+    exists = false,
+): Promise<string[]> {
+    const warn = mock.method(console, "warn", () => undefined);
+    const engine = await mockPulumi({ outputs: awsOutputs, results: awsResults({ ...anyVpc, ...answers }) });
+    const place = { platform: "aws", awsZones: zones.slice(0, 2), awsAllowedCidrs: ["203.0.113.7/32"] };
+    const records = { hosts: {}, generations: {}, restore: neverRestored, exists };
+    await createPlatform(configOf({ ...place, ...given }), records, newData());
+    await engine.resources();
+    return warn.mock.calls.map((call) => String(call.arguments[0]).replace("warning: [runtime] ", ""));
+}
