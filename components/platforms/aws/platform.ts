@@ -17,6 +17,7 @@ import { type AwsMachineSpec, bastionSpec, nodeSpecs, poolSpecs } from "./plan";
 import { AwsPools } from "./pools";
 import { lookAtPermissions, permissionProblems, uncheckedPermissions } from "./permissions";
 import { awsProblems, lookAtAws } from "./preflight";
+import { roomWarnings } from "./rules";
 import { AwsSecurityGroups } from "./securityGroups";
 import type { Group } from "./securityRules";
 import { tagsOf } from "./tags";
@@ -232,7 +233,7 @@ export async function createAwsPlatform(
         await pulumi.log.info(unchecked);
     }
     // Who looks after a cluster may be allowed less than who makes one.
-    const warnings = [...(exists ? missing : []), ...vpcWarnings(config, seen.vpc, exists)];
+    const warnings = [...(exists ? missing : []), ...vpcWarnings(config, seen.vpc, exists), ...roomWarnings(config)];
     await Promise.all(warnings.map((warning) => pulumi.log.warn(warning)));
     throwAll(`what Pulumi.${pulumi.getStack()}.yaml asks of AWS`, [
         ...awsProblems(config, asked, seen, exists),

@@ -101,6 +101,29 @@ function vpcRules(config: ClusterConfig): string[] {
     ];
 }
 
+/** Free addresses that AWS wants in a subnet of a load balancer. */
+const balancerAddresses = 8;
+
+/** A VPC that holds its machines, but not while all groups are renewed and the largest other pool is replaced. */
+export function roomWarnings(config: ClusterConfig): string[] {
+    const { awsVpc: vpc, awsZones: zones } = config;
+    if ("id" in vpc) {
+        return [];
+    }
+    const named = poolsOf(config).map(({ nodes }) => nodes.length);
+    const groups = autoscalingPools(config).map(({ max, maxUnavailable }) => max + Math.min(max, maxUnavailable));
+    const counts = [etcdNames(config).length, ...named, Math.max(...named), ...groups];
+    // Each pool begins in the first zone.
+    const needed = counts.reduce((sum, count) => sum + Math.ceil(count / zones.length), balancerAddresses);
+    const room = zoneRoom(vpc.cidr);
+    return needed > room
+        ? [
+              `awsVpc: cidr: ${vpc.cidr} has ${room} addresses in a zone; machines, their replacements and the load balancer ` +
+                  `may need ${needed}; use a larger one for a new cluster, or fewer machines`,
+          ]
+        : [];
+}
+
 function overlaps(config: ClusterConfig, cidr: string): string[] {
     return overlapping(config, cidr).map(
         (key) => `awsVpc: cidr: ${cidr} overlaps ${key} ${config[key]}; choose subnets that are apart`,

@@ -50,6 +50,21 @@ describe("the preview of platform aws", () => {
     it("goes on where the DHCP options may not be read", async () => {
         assert.deepEqual(await warningsOf(existing, { [getOptions]: () => assert.fail("AccessDenied") }), []);
     });
+
+    it("warns of a VPC without room for the load balancer and for replacements", async () => {
+        const workerPools = { batch: { autoscaling: { min: 0, max: 80 }, maxUnavailable: 14 } };
+
+        assert.deepEqual(await warningsOf({ awsVpc: { cidr: "10.0.0.0/24" }, workerPools }), [
+            "awsVpc: cidr: 10.0.0.0/24 has 59 addresses in a zone; machines, their replacements and the load balancer " +
+                "may need 60; use a larger one for a new cluster, or fewer machines",
+        ]);
+    });
+
+    it("does not warn of a VPC that has just this room", async () => {
+        const workerPools = { batch: { autoscaling: { min: 0, max: 80 }, maxUnavailable: 12 } };
+
+        assert.deepEqual(await warningsOf({ awsVpc: { cidr: "10.0.0.0/24" }, workerPools }), []);
+    });
 });
 
 function secondNetwork(state: string): Parameters<typeof awsResults>[0] {
