@@ -8,6 +8,7 @@ import { parseTaint } from "../../../base/taint";
 import { handOverTokens, type TokenGiver } from "./joinToken";
 import { metadataOptions } from "./machines";
 import { policy, trustOfInstances } from "./policy";
+import { rootDevice, warnOfOldImage } from "./poolImage";
 import { named, type Tags } from "./tags";
 import type { Platform } from "../platform";
 
@@ -171,18 +172,24 @@ export class AwsPools extends pulumi.ComponentResource {
         { profile }: Identity,
     ): ec2.LaunchTemplate {
         const { tags, image, securityGroupId } = this.args;
-        // A newer image by itself replaces no instance; it comes with the next change of what instances run. AWS is not asked
-        // about the one that they run, which its publisher may have taken back.
+        // A newer image by itself replaces no instance; it comes with the next change of what instances run. Nothing is needed
+        // from AWS of the one that they run, which its publisher may have taken back.
         const birth = new pulumi.Stash(
             `${pool.name}-birth`,
             { input: { image: image.id, rootDevice: rootDevice(image.id) } },
             { parent: this, replacementTrigger: pulumi.all([image.name, pool.instanceType, userData]) },
         ).output as pulumi.Output<{ readonly image: string; readonly rootDevice: string }>;
+        const imageId = birth.image.apply(async (id) => {
+            if (id !== image.id) {
+                await warnOfOldImage(pool, id);
+            }
+            return id;
+        });
         const instanceTags = { ...named(tags, pool.name), ...tags.forControllers };
         return new ec2.LaunchTemplate(
             pool.name,
             {
-                imageId: birth.image,
+                imageId,
                 instanceType: pool.instanceType,
                 userData,
                 iamInstanceProfile: { arn: profile.arn },
@@ -228,12 +235,6 @@ const scaler = "k8s.io/cluster-autoscaler/";
 
 function allow(action: string, resource: pulumi.Input<string>): pulumi.Output<string> {
     return pulumi.output(resource).apply((arn) => policy([{ Effect: "Allow", Action: action, Resource: arn }]));
-}
-
-/** The device that an image boots from, which its publisher chose. An image of two years ago is deprecated by itself. */
-function rootDevice(image: string): pulumi.Output<string> {
-    const filters = [{ name: "image-id", values: [image] }];
-    return ec2.getAmiOutput({ filters, includeDeprecated: true }).rootDeviceName;
 }
 
 /** How much of a pool may be there twice while it is renewed, in percent. */

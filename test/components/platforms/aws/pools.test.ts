@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { mock } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
 import fc from "fast-check";
 import { AwsPools, type AwsPoolsArgs, type AwsPoolSpec } from "../../../../components/platforms/aws/pools";
@@ -184,6 +185,26 @@ describe("AwsPools", () => {
         assert.deepEqual(birth.inputs["input"], { image: "ami-1", rootDevice: "/dev/xvda" });
     });
 
+    const repair = "npm start -- --replace '**::gpu-birth' renews its instances with the newest one";
+    [
+        {
+            title: "warn of an image that is withdrawn",
+            answer: refusal("Your query returned no results. Please change your search criteria and try again."),
+            expected: [`pool gpu: its image ami-0 is withdrawn, so AWS starts no instance; ${repair}`],
+        },
+        {
+            title: "warn of an image that is deprecated",
+            answer: () => ({ deprecationTime: "2020-01-01T00:00:00.000Z" }),
+            expected: [`pool gpu: its image ami-0 is deprecated, and may be withdrawn; ${repair}`],
+        },
+        { title: "say nothing of an image that is only older", answer: () => ({ deprecationTime: "" }), expected: [] },
+        { title: "go on where AWS does not answer for an image", answer: refusal("Throttling"), expected: [] },
+    ].forEach(({ title, answer, expected }) => {
+        it(title, async () => {
+            assert.deepEqual(await warningsOfOlderImage(answer), expected);
+        });
+    });
+
     it("hand over tokens from every control plane, and no longer when there is no pool", async () => {
         const stdin = async (engine: MockPulumi): Promise<string> =>
             String((await engine.resource("control-plane-1-join-token")).inputs["stdin"]);
@@ -250,6 +271,28 @@ async function make(pools: readonly AwsPoolSpec[]): Promise<MockPulumi> {
     const made = new AwsPools("pools", argsOf(pools), {});
     made.join(({ name }) => pulumi.output(`user data of ${name}`), pools.length === 0 ? [] : [new Member()]);
     return engine;
+}
+
+/** Of a pool that was born with ami-0, of which AWS gives this answer. */
+async function warningsOfOlderImage(answer: () => Record<string, unknown>): Promise<string[]> {
+    const warn = mock.method(console, "warn", () => undefined);
+    try {
+        const engine = await mockPulumi({
+            outputs: () => ({ output: { image: "ami-0", rootDevice: "/dev/xvda" } }),
+            results: ({ inputs }) => (JSON.stringify(inputs).includes("ami-0") ? answer() : {}),
+        });
+        new AwsPools("pools", argsOf([gpu]), {}).join(() => pulumi.output("user data"), []);
+        assert.equal((await find(engine, types.template, "gpu")).inputs["imageId"], "ami-0");
+        return warn.mock.calls.map((call) => String(call.arguments[0]).replace("warning: [runtime] ", ""));
+    } finally {
+        warn.mock.restore();
+    }
+}
+
+function refusal(details: string): () => never {
+    return () => {
+        throw Object.assign(new Error(), { details });
+    };
 }
 
 function argsOf(pools: readonly AwsPoolSpec[]): AwsPoolsArgs {
