@@ -40,6 +40,7 @@ export interface AwsSeen {
 /** Types that AWS counts as standard; all others have quotas of their own. */
 const standardType = /^[acdhimrtz]\d/;
 const standardQuota = { serviceCode: "ec2", quotaCode: "L-1216C47A" };
+const quotaSeconds = 30;
 const needs = {
     "control-plane": { vcpus: 2, memoryMebibytes: 1700 },
     worker: { vcpus: 1, memoryMebibytes: 900 },
@@ -98,11 +99,21 @@ async function lookAtTypes(names: readonly string[]): Promise<Record<string, Typ
 
 /** The quota is a help; who may not read it can still make a cluster. */
 async function lookAtQuota(): Promise<number | undefined> {
+    // A question cannot be taken back: the program goes on, and its process ends only with the answer.
+    const silence =
+        `Service Quotas gave no answer in ${quotaSeconds} s; this command goes on, and ends when the provider ` +
+        "has given up, which a lower aws:maxRetries shortens";
+    let timer: NodeJS.Timeout | undefined;
+    const late = new Promise<never>((_, reject) => {
+        timer = setTimeout(reject, quotaSeconds * 1000, new Error(silence));
+    });
     try {
-        return (await servicequotas.getServiceQuota(standardQuota)).value;
+        return (await Promise.race([servicequotas.getServiceQuota(standardQuota), late])).value;
     } catch (error) {
         await pulumi.log.info(`the quota of instances is not checked: ${messageOf(error)}`);
         return undefined;
+    } finally {
+        clearTimeout(timer);
     }
 }
 

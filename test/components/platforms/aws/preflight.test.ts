@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { mock } from "node:test";
 import { bastionSpec, nodeSpecs, poolSpecs } from "../../../../components/platforms/aws/plan";
 import {
     type AwsAsked,
@@ -193,6 +194,21 @@ describe("a look at AWS", () => {
         const { image, vcpuQuota } = await lookAtAws(config, askedOf(config));
 
         assert.deepEqual([image, vcpuQuota], ["ami-0a1b", undefined]);
+    });
+
+    it("goes on without a quota that comes late", async () => {
+        const late = () => {
+            mock.timers.tick(30_000);
+            return { value: 64 };
+        };
+        await mockPulumi({ results: awsResults({ "aws:servicequotas/getServiceQuota:getServiceQuota": late }) });
+        mock.timers.enable({ apis: ["setTimeout"] });
+
+        const { vcpuQuota } = await lookAtAws(aws(), askedOf(aws())).finally(() => {
+            mock.timers.reset();
+        });
+
+        assert.equal(vcpuQuota, undefined);
     });
 
     it("does not ask what a type is that is offered nowhere", async () => {
