@@ -29,9 +29,10 @@ destroy() {
   use_backend
   if has_stack; then
     ensure_stack find
-    if [[ $(configured platform local) == local ]]; then
-      ensure_docker
-    fi
+    case $(configured platform local) in
+      local) ensure_docker ;;
+      aws) refuse_load_balancers ;;
+    esac
     recover
     on_stack destroy --yes --skip-preview
     on_stack stack rm --yes --preserve-config
@@ -40,6 +41,26 @@ destroy() {
     remove_leftovers
     remove_files
   fi
+}
+
+# The AWS load balancer controller ends with the nodes. What it leaves costs money, and AWS deletes no subnet in which it is.
+# A cluster that does not answer must still be destroyed.
+refuse_load_balancers() {
+  local objects owners
+  if ! objects=$(finalizers_of services,ingresses); then
+    echo "the cluster could not be asked for load balancers of Services and Ingresses; if it had any, delete those with the tag elbv2.k8s.aws/cluster: $(configured clusterName "$STACK")" >&2
+    return
+  fi
+  objects+=$'\n'$(finalizers_of gateways.gateway.networking.k8s.io || true)
+  owners=$(awk '/(service|ingress|gateway)\.k8s\.aws\// { printf "%s %s, ", $1, $2 }' <<<"$objects")
+  [[ -z $owners ]] ||
+    refuse "AWS has load balancers for ${owners}which would outlive the cluster, so nothing was destroyed; delete these objects, then run npm stop again; if their controller is gone, delete the load balancers in AWS and run npm run pulumi -- destroy first"
+}
+
+# finalizers_of TYPES: a line for each object with its kind, its name and its finalizers.
+finalizers_of() {
+  timeout 60 "$scripts/kubectl.sh" get "$1" --all-namespaces --request-timeout 10s --output \
+    'jsonpath={range .items[*]}{.kind} {.metadata.namespace}/{.metadata.name} {.metadata.finalizers}{"\n"}{end}' </dev/null 2>/dev/null
 }
 
 # A backend here that is not the one of the stack that was destroyed stays, with the passphrase that opens it.

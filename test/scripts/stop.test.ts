@@ -187,6 +187,45 @@ describe("npm stop", () => {
         });
     });
 
+    describe("of a cluster on AWS", () => {
+        beforeEach(() => {
+            write("Pulumi.dev.yaml", "config:\n  pulumi-kubeadm:platform: aws\n");
+            startedHere();
+        });
+
+        it("destroys nothing while a controller has load balancers, and names what they are for", () => {
+            stub(
+                "kubectl",
+                `case $* in
+                *gateways*) echo 'Gateway shop/door ["gateway.k8s.aws/alb"]' ;;
+                *) printf '%s\\n' 'Service default/kubernetes ' 'Service shop/web ["service.k8s.aws/resources"]' \\
+                    'Ingress shop/api ["group.ingress.k8s.aws/all"]' ;;
+                esac`,
+            );
+
+            const run = stop();
+
+            assert.equal(run.status, 1);
+            assert.match(run.stderr, /load balancers for Service shop\/web, Ingress shop\/api, Gateway shop\/door, /);
+            assert.deepEqual(destroying(), []);
+            assert.ok(existsSync(join(folder, stackFile)));
+        });
+
+        it("destroys one that has none, and knows no Gateways", () => {
+            stub("kubectl", "[[ $* != *gateways* ]] && echo 'Service default/kubernetes '");
+
+            assert.doesNotMatch(stop().stderr, /load balancers/);
+            assert.deepEqual(destroying(), destroyed);
+        });
+
+        it("destroys one that does not answer, and says what may be left", () => {
+            stub("kubectl", "exit 1");
+
+            assert.match(stop().stderr, /those with the tag elbv2\.k8s\.aws\/cluster: dev\n/);
+            assert.deepEqual(destroying(), destroyed);
+        });
+    });
+
     function startedHere(): void {
         write(stackFile, "{}");
         ["passphrase", "kubeconfig", "encryption"].forEach((file) => {
