@@ -15,13 +15,13 @@ main() {
   install_packages
   run_part 900 "$PREPARE"
   phase "reading the pool's token"
-  wait_for 600 "a token in the parameter $PARAMETER" read_token ||
+  wait_for 600 "a token in the parameter $PARAMETER" slowly read_token ||
     fail "there is no token: $LAST_SEEN" "no control plane has handed one over, or the instance's role may not read it" \
       "look at journalctl -u pulumi-kubeadm-join-token on the control planes, and at the policy of the instance's role"
   token=$LAST_SEEN
   run_part 1500 "$JOIN"
   phase "telling the group $GROUP that it has joined"
-  wait_for 300 "the group's answer" complete_launch ||
+  wait_for 300 "the group's answer" slowly complete_launch ||
     fail "the group was not told that this instance has joined: $LAST_SEEN" "the instance's role may not, or there is no way to the service" \
       "look at the role's policy autoscaling:CompleteLifecycleAction and at the route to the service's endpoint; an hour after its start the group ends it"
   systemctl disable --quiet pulumi-kubeadm-self-join.service
@@ -53,6 +53,13 @@ install_packages() {
   export DEBIAN_FRONTEND=noninteractive
   apt-get --quiet --quiet --option DPkg::Lock::Timeout=300 update
   apt-get --quiet --quiet --option DPkg::Lock::Timeout=300 install --yes --no-install-recommends "${missing[@]}"
+}
+
+# slowly COMMAND: pauses after a failure. All instances that wait share AWS' limit of calls with the rest of the account.
+slowly() {
+  "$@" && return
+  sleep $((10 + RANDOM % 6))
+  return 1
 }
 
 read_token() {

@@ -6,6 +6,9 @@ readonly program=/usr/local/lib/pulumi-kubeadm/self-join
 readonly unit=pulumi-kubeadm-self-join
 
 main() {
+  # An unattended upgrade restarts networkd, which then takes away the routes and rules of a pod network.
+  put_file /etc/systemd/networkd.conf.d/50-pulumi-kubeadm.conf 0644 \
+    $'[Network]\nManageForeignRoutes=no\nManageForeignRoutingPolicyRules=no'
   phase "leaving the service $unit"
   write_file "$program" 0700 "$SELF_JOIN" || true
   write_file "/etc/systemd/system/$unit.service" 0644 "$(service)" || true

@@ -103,6 +103,18 @@ describe("self-join.sh", () => {
         assert.doesNotMatch(run.stdout, /create\ntoken/);
     });
 
+    it("asks for a token only every 10 to 15 s, since the whole account shares the limit", () => {
+        node.write(parameterFile, "none yet");
+        node.stub("pause");
+        const noting = 'sleep() { pause "$1"; ((SECONDS += 450)); }';
+
+        node.run({ render: (given) => `${noting}\n${selfJoin.render(given)}` }, values);
+
+        const questions = node.calls("curl").filter((line) => line.includes("GetParameter"));
+        const pauses = node.calls("pause").filter((line) => /^pause 1[0-5]$/.test(line));
+        assert.deepEqual([questions.length, pauses.length], [3, 3]);
+    });
+
     it("passes on what the Parameter Store refuses", () => {
         node.stub(
             "curl",

@@ -24,4 +24,15 @@ describe("user-data.sh", () => {
             "systemctl start --no-block pulumi-kubeadm-self-join.service",
         ]);
     });
+
+    it("has networkd leave the routes and rules of a pod network alone", () => {
+        const node = fakeNode();
+
+        node.run(userData, { NODE: "gpu", SELF_JOIN: "the script" });
+
+        assert.equal(
+            node.read("/etc/systemd/networkd.conf.d/50-pulumi-kubeadm.conf"),
+            "[Network]\nManageForeignRoutes=no\nManageForeignRoutingPolicyRules=no\n",
+        );
+    });
 });
