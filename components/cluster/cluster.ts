@@ -139,10 +139,12 @@ export class Cluster extends pulumi.ComponentResource {
         const runningEtcd = exists ? (etcd?.settle([gate]) ?? []) : [];
         const { admin, origin } = context;
         const onAdmin = { admin, adminKubeconfig: context.adminKubeconfig, origin };
-        const addons = Object.entries({ ...networkManifest(config), ...platform.addons }).map(
-            ([addon, manifest]) =>
-                new Addon(`${prefix}${addon}`, { manifest, ...onAdmin, dependsOn: clusterSteps }, { parent: this }),
-        );
+        const apply = (manifests: Platform["addons"], dependsOn: readonly pulumi.Resource[]): Addon[] =>
+            Object.entries(manifests ?? {}).map(
+                ([addon, manifest]) =>
+                    new Addon(`${prefix}${addon}`, { manifest, ...onAdmin, dependsOn }, { parent: this }),
+            );
+        const addons = apply({ ...networkManifest(config), ...(exists ? {} : platform.addons) }, clusterSteps);
         const lanes = machines.map(({ name: node, pool }) => ({
             name: node,
             lane: pool,
@@ -154,6 +156,8 @@ export class Cluster extends pulumi.ComponentResource {
             dependsOn: [...clusterSteps, declared, ...addons],
         });
         const members = nodes.flatMap(({ member }) => member ?? []);
+        // In an upgrade, a cloud controller may not be newer than any API server.
+        apply(exists ? platform.addons : {}, members);
         settleDns(`${name}-dns`, members, { ...context, hasOneNode: hasOneNode(config) }, { parent: this });
         encryptSecrets(`${name}-secrets`, nodes, context, this);
         if (config.cni !== "none") {
