@@ -4,6 +4,7 @@ FROM ${BASE}
 COPY entrypoint.sh preload-images.sh /usr/local/sbin/
 COPY preload-images.service /etc/systemd/system/
 COPY sshd.conf /etc/ssh/sshd_config.d/machine.conf
+COPY containerd.toml /etc/containerd/conf.d/machine.toml
 RUN rm -f /etc/ssh/ssh_host_* /etc/machine-id /var/lib/dbus/machine-id \
  && touch /etc/machine-id \
  && useradd --create-home --shell /bin/bash --password '*' admin \
