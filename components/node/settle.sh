@@ -35,6 +35,8 @@ settle_kubelet() {
   [[ ! -e $kubelet_mark ]] || waits=yes
   [[ $waits == yes ]] || cp "$kubelet_config" "$kubelet_mark"
   keep_kubelet
+  # kubeadm makes none on a worker, whose kubelet then logs an error each second.
+  [[ -d /etc/kubernetes/manifests ]] || install -d -m 0700 /etc/kubernetes/manifests
   before=$(kubelet_state)
   install_programs kubelet
   install_kubelet_unit || true
@@ -49,6 +51,7 @@ settle_kubelet() {
     works=kubelet_stays
   fi
   wait_for 60 "the kubelet to be healthy" "$works" || put_kubelet_back
+  chmod 0600 "$kubelet_config" /etc/systemd/system/kubelet.service
   rm --recursive --force "$kubelet_mark" "$kubelet_before"
 }
 

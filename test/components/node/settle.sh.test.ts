@@ -33,6 +33,25 @@ describe("settle.sh", () => {
         });
     }
 
+    it("lets root alone read the kubelet's configuration and service", () => {
+        const node = runningNode("worker");
+
+        node.settle();
+
+        assert.deepEqual(
+            [node.mode(kubeletConfigFile), node.mode("/etc/systemd/system/kubelet.service")],
+            ["600", "600"],
+        );
+    });
+
+    it("gives a worker the folder in which its kubelet looks for static pods", () => {
+        const node = runningNode("worker");
+
+        node.settle();
+
+        assert.equal(node.mode("/etc/kubernetes/manifests"), "700");
+    });
+
     it("compares a worker's programs and kubelet alone", () => {
         const node = runningNode("worker");
 
