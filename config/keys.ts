@@ -233,7 +233,7 @@ export const clusterKeys = {
      * Whether the cluster has encrypted Secrets, an audit log, the Pod Security Standard `baseline` and the settings of the CIS
      * benchmark. See [hardening](tasks/hardening.md).
      */
-    hardened: { type: "boolean", read: trueOrFalse, absent: "`false`", example: "true" },
+    hardened: { type: "boolean", read: trueOrFalse, absent: "`false`", example: "true", setting: {} },
     /**
      * Version of the key that encrypts Secrets in etcd: 0 for none, and a higher number for a new key. See
      * [encrypt Secrets](tasks/hardening.md#encrypt-secrets).
