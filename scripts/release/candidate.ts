@@ -1,0 +1,84 @@
+import { readFileSync } from "node:fs";
+import { RunError } from "@pulumi/pulumi";
+import { messageOf } from "../../config/values/readers";
+import { run } from "./run";
+
+/** What is known of the commit that is to be released. */
+export interface Candidate {
+    readonly name: string;
+    readonly version: string;
+    /** Whether package.json keeps the package from being published on npm. */
+    readonly isPrivate: boolean;
+    /** By file, the version in the others that have one. */
+    readonly otherVersions: Readonly<Record<string, string>>;
+    readonly changelog: string;
+    readonly today: string;
+    readonly commit: string;
+    /** Paths that differ from the commit. */
+    readonly changed: readonly string[];
+    /** The commit that has the tag of this version, if one has. */
+    readonly taggedCommit: string | undefined;
+    /** Tags of the commit and of its ancestors. */
+    readonly earlierTags: readonly string[];
+    /** Origin, or else the first one. */
+    readonly remote: { readonly name: string; readonly url: string } | undefined;
+    readonly tracked: readonly string[];
+    /** Files and folders that package.json names: `main`, `types` and `files`. */
+    readonly promised: readonly string[];
+}
+
+interface Manifest {
+    readonly name: string;
+    readonly version: string;
+    readonly private?: boolean;
+    readonly main: string;
+    readonly types: string;
+    readonly files: readonly string[];
+}
+
+/** Reads it in the working directory. No remote is asked. */
+export function readCandidate(): Candidate {
+    const [commit = ""] = git("rev-parse", "HEAD");
+    const { name, version, private: isPrivate = false, main, types, files } = manifestOf("package.json");
+    const others = ["package-lock.json", "plugin/package.json"];
+    return {
+        name,
+        version,
+        isPrivate,
+        otherVersions: Object.fromEntries(others.map((file) => [file, manifestOf(file).version])),
+        changelog: read("CHANGELOG.md", String),
+        today: new Date().toISOString().slice(0, 10),
+        commit,
+        changed: git("status", "--porcelain", "--untracked-files=normal").map((line) => line.slice(3)),
+        taggedCommit: git("rev-list", "--max-count=1", "--ignore-missing", `refs/tags/v${version}`)[0],
+        earlierTags: git("tag", "--no-column", "--merged", "HEAD"),
+        remote: remote(),
+        tracked: git("ls-files"),
+        promised: [main, types, ...files],
+    };
+}
+
+function remote(): Candidate["remote"] {
+    const names = git("remote");
+    const name = names.includes("origin") ? "origin" : names[0];
+    return name === undefined ? undefined : { name, url: git("remote", "get-url", "--push", name).join() };
+}
+
+function manifestOf(file: string): Manifest {
+    return read(file, (text) => JSON.parse(text) as Manifest);
+}
+
+function read<T>(file: string, parse: (text: string) => T): T {
+    try {
+        return parse(readFileSync(file, "utf8"));
+    } catch (error) {
+        throw new RunError(`${file} cannot be read: ${messageOf(error)}`);
+    }
+}
+
+function git(...args: string[]): string[] {
+    const failure = "a release is made in a clone of the repository, and git cannot read this one";
+    return run(["git", "-c", "core.quotePath=false", ...args], { failure })
+        .split("\n")
+        .filter(Boolean);
+}

@@ -1,0 +1,52 @@
+/** What is under a heading of the second level. */
+interface Section {
+    readonly heading: string;
+    readonly text: string;
+}
+
+/** The release notes: what the changelog says of its newest version. */
+export function releaseNotes(changelog: string): string {
+    return `${sectionsOf(changelog)[0]?.text ?? ""}\n`;
+}
+
+/** A changelog must begin with the version, its day and at least one entry. */
+export function changelogProblems(changelog: string, { version, today }: { version: string; today: string }): string[] {
+    const sections = sectionsOf(changelog);
+    const own = sections.filter(({ heading }) => heading.split(" ")[0] === version);
+    const wanted = `"## ${version} - ${today}"`;
+    const [first] = sections;
+    if (first?.heading === "Unreleased") {
+        const repair = own.length > 0 ? `move them to ${version}, or raise the version` : `rename it to ${wanted}`;
+        return [`"## Unreleased" has entries; ${repair}`];
+    }
+    if (first === undefined || first !== own[0]) {
+        return [`it does not begin with ${version}; put the changes at the top, under ${wanted}`];
+    }
+    return [
+        ...(own.length > 1 ? [`${version} has ${own.length} sections; make them one`] : []),
+        ...(isDay(first.heading.replace(`${version} - `, ""))
+            ? []
+            : [`"## ${first.heading}" names no day; for example ${wanted}`]),
+        ...(hasEntries(first) ? [] : [`${version} has no entries; say what users notice`]),
+    ];
+}
+
+/** Without an empty section for what is to come. */
+function sectionsOf(changelog: string): Section[] {
+    const [, ...parts] = changelog.split(/^## /m);
+    return parts
+        .map((part) => {
+            const [heading = "", ...lines] = part.split("\n");
+            return { heading: heading.trim(), text: lines.join("\n").trim() };
+        })
+        .filter((section) => section.heading !== "Unreleased" || hasEntries(section));
+}
+
+function hasEntries({ text }: Section): boolean {
+    return /^[^#\s]/m.test(text);
+}
+
+function isDay(text: string): boolean {
+    const day = new Date(text);
+    return !Number.isNaN(day.getTime()) && day.toISOString().slice(0, 10) === text;
+}

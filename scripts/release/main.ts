@@ -1,0 +1,56 @@
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { RunError } from "@pulumi/pulumi";
+import { throwAll } from "../../base/problems";
+import { readCandidate } from "./candidate";
+import { releaseNotes } from "./changelog";
+import { publishCommands } from "./publishCommands";
+import { releaseProblems } from "./releaseProblems";
+import { installAndLoad, pack } from "./tarball";
+
+const usage = `npm run release takes no arguments. It checks the version of package.json, writes its tarball and notes to dist/,
+and prints the commands that publish them. See docs/releasing.md.`;
+
+function main([argument]: readonly string[]): void {
+    if (argument === "--help") {
+        console.log(usage);
+        return;
+    }
+    const folder = mkdtempSync(join(tmpdir(), "release-"));
+    try {
+        if (argument !== undefined) {
+            throw new RunError(`${argument} is not known; ${usage}`);
+        }
+        prepareRelease(folder);
+    } catch (error) {
+        console.error(error instanceof RunError ? error.message : error);
+        process.exitCode = 1;
+    } finally {
+        rmSync(folder, { recursive: true });
+    }
+}
+
+/** Works in a temporary folder, so that dist/ gets only what has passed all checks. */
+function prepareRelease(folder: string): void {
+    const candidate = readCandidate();
+    const tarball = pack(folder);
+    const packed = tarball.files.map(({ path }) => path);
+    throwAll(`release ${candidate.version}`, releaseProblems(candidate, packed));
+    console.error(`installing ${tarball.filename} in an empty project`);
+    installAndLoad(folder, tarball, candidate.name);
+
+    const files = { tarball: `dist/${tarball.filename}`, notes: `dist/${basename(tarball.filename, ".tgz")}.md` };
+    mkdirSync("dist", { recursive: true });
+    copyFileSync(join(folder, tarball.filename), files.tarball);
+    writeFileSync(files.notes, releaseNotes(candidate.changelog));
+    console.log(`
+  tarball  ${files.tarball} (${packed.length} files, ${Math.ceil(tarball.size / 1000)} kB)
+  notes    ${files.notes}
+
+Nothing was tagged, pushed or published. To publish ${candidate.version}:
+
+  ${publishCommands(candidate, files).join("\n  ")}`);
+}
+
+main(process.argv.slice(1));

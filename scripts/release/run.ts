@@ -1,0 +1,14 @@
+import { spawnSync } from "node:child_process";
+import { RunError } from "@pulumi/pulumi";
+
+/** Gives the output of a command; if it ends badly, throws `failure` with the command's own words. */
+export function run(
+    [file, ...args]: readonly [string, ...string[]],
+    { failure, folder }: { failure: string; folder?: string },
+): string {
+    const { status, stdout, stderr, error } = spawnSync(file, args, { cwd: folder, encoding: "utf8" });
+    if (status !== 0) {
+        throw new RunError(`${failure}:\n${(error?.message ?? stderr).trim().replace(/^/gm, "  ")}`);
+    }
+    return stdout;
+}

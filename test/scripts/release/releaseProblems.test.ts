@@ -1,0 +1,94 @@
+import assert from "node:assert/strict";
+import { releaseProblems } from "../../../scripts/release/releaseProblems";
+import { candidate } from "../../support/candidate";
+
+const whole = ["LICENSE", "README.md", "base/names.ts", "base/ports.ts", "config.ts"];
+
+describe("a release", () => {
+    for (const { title, given } of [
+        { title: "as the first one", given: {} },
+        { title: "after older ones", given: { version: "1.10.0", earlierTags: ["v1.9.0", "v0.20.0"] } },
+        { title: "after its candidate", given: { earlierTags: ["v1.2.0-rc.1"] } },
+        { title: "as a candidate after a beta", given: { version: "1.2.0-rc.1", earlierTags: ["v1.2.0-beta.2"] } },
+        { title: "beside tags that are no versions", given: { earlierTags: ["vendor", "r9.0.0"] } },
+        { title: "again from its tag", given: { taggedCommit: "a".repeat(40), earlierTags: ["v1.2.0"] } },
+    ]) {
+        it(`can be made ${title}`, () => {
+            assert.deepEqual(releaseProblems(candidate(given), whole), []);
+        });
+    }
+
+    for (const { title, given = {}, packed = whole, expected } of [
+        ...["1.2", "v1.2.0", "1.02.0", "1.2.0+5", "1.2.0-dev"].map((version) => ({
+            title: `the version ${version}`,
+            given: { version },
+            packed: whole,
+            expected: `package.json: "${version}" is not the version of a release; for example 1.2.3 or 1.2.3-rc.1`,
+        })),
+        {
+            title: "another version of the plugin",
+            given: { otherVersions: { "plugin/package.json": "1.1.0" } },
+            expected: "plugin/package.json: its version is 1.1.0; make it 1.2.0, as in package.json",
+        },
+        {
+            title: "its tag on another commit",
+            given: { taggedCommit: "b".repeat(40) },
+            expected: "tag: v1.2.0 is on another commit, bbbbbbb; raise the version",
+        },
+        {
+            title: "a higher version before it",
+            given: { earlierTags: ["v1.10.0", "v1.3.0"] },
+            expected: "tag: this branch has v1.10.0 already; choose a version above it",
+        },
+        {
+            title: "a later candidate before it",
+            given: { version: "1.2.0-rc.2", earlierTags: ["v1.2.0-rc.10"] },
+            expected: "tag: this branch has v1.2.0-rc.10 already; choose a version above it",
+        },
+        {
+            title: "changes that are not committed",
+            given: { changed: ["a", "b", "c", "d", "e", "f", "g"] },
+            expected: "working tree: not committed: a, b, c, d, e and 2 more; commit or remove that",
+        },
+        {
+            title: "files missing in the tarball",
+            packed: ["README.md", "base/names.ts"],
+            expected: 'tarball: it lacks LICENSE, base/ports.ts, config.ts; look at "files" of package.json',
+        },
+        {
+            title: "documents or a stack in the tarball",
+            packed: [...whole, "docs/aws.md", "Pulumi.dev.yaml", ".state/dev/kubeconfig"],
+            expected:
+                'tarball: no program needs docs/aws.md, Pulumi.dev.yaml, .state/dev/kubeconfig; look at "files" of package.json',
+        },
+        {
+            title: "a file in the tarball that git ignores",
+            packed: [...whole, "base/key.pem"],
+            expected: "tarball: it has base/key.pem, which git has not; commit or remove that",
+        },
+    ]) {
+        it(`is refused with ${title}`, () => {
+            assert.deepEqual(releaseProblems(candidate(given), packed), [expected]);
+        });
+    }
+
+    const wanted = '"## 1.2.0 - 2026-05-04"';
+    const section = "## 1.2.0 - 2026-05-01\n- Pools.\n";
+    for (const [changelog, expected] of [
+        ["", `it does not begin with 1.2.0; put the changes at the top, under ${wanted}`],
+        [`## 1.2.0-rc.1\n${section}`, `it does not begin with 1.2.0; put the changes at the top, under ${wanted}`],
+        ["## Unreleased\n- Pools.", `"## Unreleased" has entries; rename it to ${wanted}`],
+        [
+            `## Unreleased\n- Zones.\n${section}`,
+            '"## Unreleased" has entries; move them to 1.2.0, or raise the version',
+        ],
+        ["## 1.2.0\n- Pools.", `"## 1.2.0" names no day; for example ${wanted}`],
+        ["## 1.2.0 - 2026-02-30\n- Pools.", `"## 1.2.0 - 2026-02-30" names no day; for example ${wanted}`],
+        ["## 1.2.0 - 2026-05-01\n\n### Clusters\n", "1.2.0 has no entries; say what users notice"],
+        [section + section, "1.2.0 has 2 sections; make them one"],
+    ] as const) {
+        it(`is refused with the changelog ${JSON.stringify(changelog)}`, () => {
+            assert.deepEqual(releaseProblems(candidate({ changelog }), whole), [`CHANGELOG.md: ${expected}`]);
+        });
+    }
+});
