@@ -4,6 +4,7 @@ import { addressRules } from "./config/rules/addresses";
 import { autoscalingRules } from "./config/rules/autoscaling";
 import { platforms } from "./components/platforms/platforms";
 import type { ClusterConfig } from "./config/clusterConfig";
+import { projectName, projectNameProblems } from "./config/projectName";
 import { containerdRules } from "./config/rules/containerd";
 import { controlPlaneFileRules } from "./config/rules/controlPlaneFiles";
 import { defaults, withDefaults } from "./config/defaults";
@@ -65,6 +66,9 @@ const rules: readonly Rule[] = [
 
 /** Reads the configuration of the stack; throws one error that names all of its problems. */
 export function readConfig(): ClusterConfig {
+    if (Object.keys(pulumi.runtime.allConfig()).some((key) => key.startsWith(`${projectName}:`))) {
+        throwAll("Pulumi.yaml", projectNameProblems(pulumi.getProject()));
+    }
     const prefix = `${pulumi.getProject()}:`;
     const texts: Record<string, string> = {};
     for (const [key, value] of Object.entries(pulumi.runtime.allConfig())) {

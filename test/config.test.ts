@@ -112,6 +112,12 @@ describe("readConfig", () => {
         assert.equal(config.workerNodes, 4);
     });
 
+    it("refuses keys that a project of another name would pass over", () => {
+        pulumi.runtime.setAllConfig({ "pulumi-kubeadm:platform": "aws" });
+
+        assert.throws(readConfig, /so no key that begins with pulumi-kubeadm: is read; write "name: pulumi-kubeadm"/);
+    });
+
     it("refuses a secret that the stack's file holds as everybody can read it, and does not show it", () => {
         const key = `${pulumi.getProject()}:awsBastionKey`;
         pulumi.runtime.setAllConfig({ [key]: "-----BEGIN PRIVATE KEY-----" });

@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { parseDocument } from "yaml";
 import type { ClusterConfig } from "../../config/clusterConfig";
+import { projectName, projectNameProblems } from "../../config/projectName";
 import { addresses, type Container, containers, folder, isTaken, networksBeside, routes, size } from "./computer";
 import type { Finding } from "./finding";
 import { subnetFindings } from "./network";
@@ -13,7 +15,11 @@ import { readStackFile } from "./stackFile";
  */
 async function main([stack = "", known = "", cache = "", missing = "0"]: readonly string[]): Promise<void> {
     const file = readStackFile(stack, readFileSync(join(process.cwd(), `Pulumi.${stack}.yaml`), "utf8"));
-    const problems = file.problems.map((text): Finding => ({ isProblem: true, text }));
+    const name = String(parseDocument(readFileSync("Pulumi.yaml", "utf8")).get("name"));
+    const problems = [...projectNameProblems(name), ...file.problems].map((text): Finding => ({
+        isProblem: true,
+        text,
+    }));
     const local =
         file.config?.platform === "local"
             ? await computerFindings(file.config, known === "known", [
@@ -31,7 +37,7 @@ async function computerFindings(
     isKnown: boolean,
     folders: ReturnType<typeof folder>[],
 ): Promise<Finding[]> {
-    const cluster = `pulumi-kubeadm-${config.clusterName}`;
+    const cluster = `${projectName}-${config.clusterName}`;
     const running = containers();
     const own = running.filter((each) => each.cluster === cluster);
     return [

@@ -64,6 +64,16 @@ describe("npm start", () => {
         assert.deepEqual(changes(), []);
     });
 
+    it("does nothing in a project that was renamed", () => {
+        folder.write("Pulumi.yaml", "name: shop\n");
+
+        const run = start({});
+
+        assert.equal(run.status, 1);
+        assert.match(run.stderr, /\n {2}the project is named shop, .*write "name: pulumi-kubeadm" in Pulumi.yaml/);
+        assert.deepEqual(changes(), []);
+    });
+
     it("tells that its port is taken, and by whom", async () => {
         const server = createServer();
         const port = await new Promise<number>((resolve) => {
