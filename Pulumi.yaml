@@ -6,6 +6,11 @@ runtime:
     packagemanager: npm
     typescript: false
 main: main.js
+template:
+  description: A highly available Kubernetes cluster with kubeadm, on this computer, on existing machines or on AWS
+  quickstart: |
+    Run `npm start` instead. It installs what is missing, then creates the cluster of Pulumi.dev.yaml on this computer.
+    If the template was a clone in use, first delete .state and node_modules in this copy: .state controls its clusters.
 # An empty default stands for "not set": Pulumi would otherwise insist on a value.
 config:
   platform:

@@ -10,7 +10,11 @@ import { textsOf } from "./support/configOf";
 
 describe("the keys of the configuration", () => {
     it("are described in Pulumi.yaml as npm run fix writes it", () => {
-        assert.deepEqual((parse(textOf("Pulumi.yaml")) as { readonly config: unknown }).config, schema());
+        const { config } = parse(textOf("Pulumi.yaml")) as { readonly config: Record<string, unknown> };
+        // `pulumi new` notes there where a project comes from.
+        delete config["pulumi:tags"];
+
+        assert.deepEqual(config, schema());
     });
 
     it("are the list of docs/configuration.md as npm run fix writes it", () => {
