@@ -1,32 +1,4 @@
 #!/usr/bin/env bash
 # Shows what the stack's cluster is like, and tells it by the exit code: 0 healthy, 1 something is wrong, 2 not learnt.
 # Takes --json, --certificate-days N and --help. Installs nothing and changes nothing but files of .state/<stack>.
-set -o errexit -o nounset -o pipefail
-# shellcheck source=scripts/environment.sh
-source "$(dirname "${BASH_SOURCE[0]}")/environment.sh"
-# shellcheck source=scripts/tunnel.sh
-source "$scripts/tunnel.sh"
-
-main() {
-  local outputs program=("$project/node_modules/.bin/tsx" "$project/status/main.ts" "$STACK" "$@")
-  if [[ ! -x ${program[0]} ]]; then
-    refuse "the packages of package-lock.json are not installed; run npm ci"
-  fi
-  if [[ " $* " == *" --help "* ]]; then
-    "${program[@]}" </dev/null
-    return
-  fi
-  use_cluster
-  # The tunnel takes the key and the host keys that are among the files.
-  outputs=$(write_files) || true
-  open_tunnel "$outputs" || api_server=(--cut-off)
-  printf '%s' "$outputs" | "${program[@]}" "${api_server[@]}"
-}
-
-# Also what use_cluster refuses was not learnt.
-refuse() {
-  printf '%s\n' "$*" >&2
-  exit 2
-}
-
-main "$@"
+exec "$(dirname "${BASH_SOURCE[0]}")/ask-cluster.sh" status "$@"

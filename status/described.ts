@@ -62,9 +62,19 @@ export function kubeconfigOf(outputs: unknown): string {
     return textOf(fieldsOf(outputs), "kubeconfig");
 }
 
+/** Whether the last completed update had the key `hardened`. */
+export function isHardened(outputs: unknown): boolean {
+    return fieldsOf(fieldsOf(fieldsOf(outputs).get("facts")).get("settings")).get("hardened") === true;
+}
+
 /** Machines that are nodes of the cluster. */
 export function nodesOf({ machines }: Described): DescribedMachine[] {
     return machines.filter(({ role }) => role === "control-plane" || role === "worker");
+}
+
+/** Whether it is a load balancer or the way to the others. */
+export function isInFront({ role }: DescribedMachine): boolean {
+    return role === "load-balancer" || role === "bastion";
 }
 
 /** The words of a command line, of which some are quoted. */

@@ -16,6 +16,7 @@ main() {
   report_backends
   report_address
   report_files
+  [[ ! -e /run/reboot-required ]] || line reboot
   # A report that was cut off has no end.
   line end
 }

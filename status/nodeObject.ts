@@ -12,6 +12,8 @@ export interface NodeObject {
     readonly kubeletVersion: string;
     /** Whether it takes new pods. */
     readonly isSchedulable: boolean;
+    /** For what the program has drained it, until it lets it take pods again. */
+    readonly drainedFor?: string;
     /** Keys of taints that keep pods away which do not tolerate them. */
     readonly taints: readonly string[];
     /** The pool that it says it joined for by itself; empty for any other. */
@@ -31,6 +33,7 @@ export interface NodeList {
         readonly metadata: {
             readonly name: string;
             readonly labels?: Readonly<Record<string, string>>;
+            readonly annotations?: Readonly<Record<string, string>>;
             readonly creationTimestamp: string;
         };
         readonly spec: {
@@ -51,6 +54,7 @@ export function nodeObjects({ items }: NodeList): NodeObject[] {
     return items.map(({ metadata, spec, status }) => {
         const { conditions = [] } = status;
         const ready = conditions.find(({ type }) => type === "Ready");
+        const drainedFor = metadata.annotations?.["pulumi-kubeadm/drained"];
         return {
             name: metadata.name,
             isReady: ready?.status === "True",
@@ -61,6 +65,7 @@ export function nodeObjects({ items }: NodeList): NodeObject[] {
                 .map(({ type, message = "" }) => `${type}: ${message}`),
             kubeletVersion: withoutV(status.nodeInfo.kubeletVersion),
             isSchedulable: spec.unschedulable !== true,
+            ...(drainedFor === undefined ? {} : { drainedFor }),
             taints: (spec.taints ?? []).filter(({ effect }) => effect !== "PreferNoSchedule").map(({ key }) => key),
             selfJoinedFor: metadata.labels?.["pulumi-kubeadm/pool"] ?? "",
         };

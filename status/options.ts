@@ -1,11 +1,12 @@
 import { parseArgs } from "node:util";
+import { commonOptions } from "./command";
 import type { Limits } from "./rules/rule";
 
 /** What the command line asks for. */
 export interface Options extends Limits {
     /** Whether to print JSON instead of tables. */
     readonly isJson: boolean;
-    /** Whether there is no way from this computer to the API, as status.sh found out. */
+    /** Whether there is no way from this computer to the API, as ask-cluster.sh found out. */
     readonly isCutOff: boolean;
     /** Where the API is reached, `https://127.0.0.1:50123`; undefined where the kubeconfig says it. */
     readonly server: string | undefined;
@@ -28,9 +29,7 @@ export function readOptions(args: readonly string[]): Options {
         args: [...args],
         options: {
             json: { type: "boolean", default: false },
-            "cut-off": { type: "boolean", default: false },
-            server: { type: "string" },
-            help: { type: "boolean", default: false },
+            ...commonOptions,
             "certificate-days": { type: "string", default: "30" },
         },
     });

@@ -84,6 +84,8 @@ export interface MachineReport {
     readonly network: Network | undefined;
     /** Whether a shutdown waits for the kubelet; missing where it has no grace period, or logind does not answer. */
     readonly delaysShutdown?: boolean;
+    /** There if its system says that updates wait for a restart. */
+    readonly needsReboot?: true;
     readonly backends: readonly Backend[];
     /** Whether the machine has the virtual address; undefined where it does not share it. */
     readonly hasVirtualAddress: boolean | undefined;
@@ -111,6 +113,7 @@ export function parseReport(text: string): MachineReport {
         "snapshots",
         "network",
         "shutdown",
+        "reboot",
         "backend",
         "address",
         "record",
@@ -146,6 +149,7 @@ export function parseReport(text: string): MachineReport {
         snapshots: snapshots === undefined ? undefined : snapshotsOf(snapshots),
         network: network === undefined ? undefined : networkOf(network),
         ...(shutdown === undefined ? {} : { delaysShutdown: shutdown[0] === "yes" }),
+        ...(of("reboot").length === 0 ? {} : { needsReboot: true as const }),
         backends: of("backend").map(([name = "", state = "", check = ""]) => ({ name, state, check })),
         hasVirtualAddress: address === undefined ? undefined : address[0] === "yes",
         recordedFiles: record?.[0] === undefined || record[0] === "" ? undefined : Number(record[0]),

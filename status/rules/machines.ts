@@ -1,4 +1,4 @@
-import { type DescribedMachine } from "../described";
+import { type DescribedMachine, isInFront } from "../described";
 import { type Finding, sectionOf } from "../finding";
 import type { MachineReport, Service } from "../report";
 import { reportOf, type Seen } from "../seen";
@@ -10,7 +10,7 @@ export const machineRule: Rule = ({ machines }, seen) =>
         const report = reportOf(seen, machine.name);
         return report === undefined
             ? [silent(machine, seen)]
-            : [...unlearnt(machine, report), ...services(machine, report)];
+            : [...unlearnt(machine, report), ...services(machine, report), ...reboot(machine, report)];
     });
 
 function silent({ name, role }: DescribedMachine, seen: Seen): Finding {
@@ -56,6 +56,16 @@ function services({ name, role }: DescribedMachine, report: MachineReport): Find
         }
         return [];
     });
+}
+
+function reboot(machine: DescribedMachine, { needsReboot }: MachineReport): Finding[] {
+    const repair = isInFront(machine)
+        ? "systemctl reboot, on the machine; see docs/tasks/maintenance.md"
+        : "npm run reboot";
+    const what = "updates of its system wait for a reboot";
+    return needsReboot
+        ? [{ severity: "note", section: sectionOf(machine.role), subject: machine.name, what, repair }]
+        : [];
 }
 
 function startIt({ name }: Service): string {

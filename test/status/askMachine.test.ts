@@ -1,33 +1,40 @@
 import assert from "node:assert/strict";
-import { reportFrom, sshArguments } from "../../status/askMachine";
+import { reportFrom } from "../../status/askMachine";
+import { sshArguments } from "../../status/ssh";
 
 describe("sshArguments", () => {
     it("lets only the pinned host key and the stack's login key count, and asks nobody", () => {
-        assert.deepEqual(sshArguments({ ssh: ["-i", ".state/dev/login-key", "admin@172.30.0.11"] }), [
-            "-F",
-            "none",
-            "-T",
-            "-o",
-            "BatchMode=yes",
-            "-o",
-            "StrictHostKeyChecking=yes",
-            "-o",
-            "GlobalKnownHostsFile=none",
-            "-o",
-            "IdentitiesOnly=yes",
-            "-o",
-            "IdentityAgent=none",
-            "-o",
-            "ConnectTimeout=5",
-            "-o",
-            "ServerAliveInterval=5",
-            "-o",
-            "LogLevel=ERROR",
-            "-i",
-            ".state/dev/login-key",
-            "admin@172.30.0.11",
-            "sudo --non-interactive timeout --kill-after=5 20 bash -s -- inspect",
-        ]);
+        assert.deepEqual(
+            sshArguments(
+                { ssh: ["-i", ".state/dev/login-key", "admin@172.30.0.11"] },
+                { command: "bash -s -- inspect", limitSeconds: 20 },
+            ),
+            [
+                "-F",
+                "none",
+                "-T",
+                "-o",
+                "BatchMode=yes",
+                "-o",
+                "StrictHostKeyChecking=yes",
+                "-o",
+                "GlobalKnownHostsFile=none",
+                "-o",
+                "IdentitiesOnly=yes",
+                "-o",
+                "IdentityAgent=none",
+                "-o",
+                "ConnectTimeout=5",
+                "-o",
+                "ServerAliveInterval=5",
+                "-o",
+                "LogLevel=ERROR",
+                "-i",
+                ".state/dev/login-key",
+                "admin@172.30.0.11",
+                "sudo --non-interactive timeout --kill-after=5 20 bash -s -- inspect",
+            ],
+        );
     });
 });
 

@@ -95,6 +95,12 @@ describe("inspect.sh", () => {
         });
     });
 
+    it("reports that updates wait for a reboot", () => {
+        node.write("/run/reboot-required");
+
+        assert.equal(parseReport([...report(), "end"].join("\n")).needsReboot, true);
+    });
+
     it("asks a process that runs another program than the installed one", () => {
         node.remove("/proc/77/exe");
         node.write("/proc/77/exe", "#!/usr/bin/env bash\necho Kubernetes v1.36.4\n", 0o755);

@@ -3,7 +3,7 @@ import { basename, dirname, join } from "node:path";
 import { Script, type Value } from "../../components/machine/script";
 
 const project = join(__dirname, "../..");
-const sourceFolders = ["components", "status"];
+const sourceFolders = ["components", "status", "reboot", "cis"];
 
 /** Every script by the name of its file, which no two of them share. */
 const paths: ReadonlyMap<string, string> = new Map(

@@ -141,7 +141,8 @@ export function etcdAnswers(
     };
 }
 
-function healthyNodes(described: Described): NodeObject[] {
+/** What the API says of the nodes of a healthy cluster. */
+export function healthyNodes(described: Described): NodeObject[] {
     const nodes = described.machines.filter(({ role }) => role === "control-plane" || role === "worker");
     return nodes.map(({ name }) => ({
         name,

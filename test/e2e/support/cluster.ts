@@ -131,6 +131,11 @@ export class LocalCluster {
         return this.script("status.sh", ...flags).finished;
     }
 
+    /** `npm run reboot` or `npm run cis`. */
+    command(name: "reboot" | "cis", ...args: string[]): Command {
+        return this.script("ask-cluster.sh", name, ...args);
+    }
+
     /** `npm run backup`, of a snapshot that a machine has if one is named; the path on this computer. */
     async backup(...listed: readonly [] | readonly [string]): Promise<string> {
         return (await this.script("backup.sh", ...listed).succeeds()).trim();

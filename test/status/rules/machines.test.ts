@@ -10,6 +10,12 @@ describe("the rule of machines", () => {
         assert.deepEqual(findings({}), []);
     });
 
+    it("notes a machine that needs a reboot", () => {
+        assert.deepEqual(findings({ machines: { "worker-1": { needsReboot: true } } }), [
+            "note, nodes, worker-1: updates of its system wait for a reboot",
+        ]);
+    });
+
     it("tells a kubelet that was stopped", () => {
         const kubelet = { name: "kubelet", state: "inactive", running: "", installed: "1.37.1" };
 
