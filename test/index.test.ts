@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { text as readAll } from "node:stream/consumers";
 import * as pulumi from "@pulumi/pulumi";
 import program from "../index";
-import { clusterOutputs } from "./support/clusterOutputs";
+import { clusterOutputs, withoutMembers } from "./support/clusterOutputs";
 import type { ClusterFacts } from "../changes/clusterFacts";
 import { type MockPulumi, mockPulumi, valueOf } from "./support/mockPulumi";
 import { snapshot, snapshotFile } from "./support/snapshot";
@@ -121,7 +121,7 @@ describe("the program", () => {
         await stack({ controlPlaneNodes: "1" });
         const facts = await lastFacts();
 
-        const engine = await stack({ controlPlaneNodes: "1" }, { facts });
+        const engine = await stack({ controlPlaneNodes: "1" }, { facts }, withoutMembers);
         await program();
 
         const { options } = await engine.resource("worker-2-drain");
@@ -222,9 +222,13 @@ async function lastFacts(): Promise<ClusterFacts> {
 }
 
 /** A stack with this configuration, whose last update gave these outputs. */
-async function stack(config: Record<string, string>, outputs: Record<string, unknown> = {}): Promise<MockPulumi> {
+async function stack(
+    config: Record<string, string>,
+    outputs: Record<string, unknown> = {},
+    ofResources = clusterOutputs,
+): Promise<MockPulumi> {
     const engine = await mockPulumi({
-        outputs: clusterOutputs,
+        outputs: ofResources,
         results: ({ token, inputs }) => {
             assert.equal(token, "pulumi:pulumi:readStackOutputs");
             assert.deepEqual(inputs, { name: "organization/project/stack" });

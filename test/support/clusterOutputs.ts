@@ -16,3 +16,8 @@ export function clusterOutputs(resource: runtime.MockResourceArgs): Record<strin
             return tlsOutputs(resource);
     }
 }
+
+/** The same where no membership ends well, so that each is a dependency of the worker that waits for it. */
+export function withoutMembers(resource: runtime.MockResourceArgs): Record<string, unknown> {
+    return resource.name.endsWith("-membership") ? {} : clusterOutputs(resource);
+}

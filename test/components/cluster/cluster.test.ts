@@ -9,7 +9,7 @@ import { endpointForNodes } from "../../../components/platforms/platforms";
 import { createLocalPlatform } from "../../../components/platforms/local/platform";
 import { neverRestored } from "../../../changes/restores";
 import { caCertificate, caCertificateHash } from "../../support/caCertificate";
-import { clusterOutputs, tokenText } from "../../support/clusterOutputs";
+import { withoutMembers, clusterOutputs, tokenText } from "../../support/clusterOutputs";
 import { configOf } from "../../support/configOf";
 import { firstUpdate, newData } from "../../support/firstUpdate";
 import { type MockPulumi, mockPulumi, type RegisteredResource, valueOf } from "../../support/mockPulumi";
@@ -393,10 +393,6 @@ describe("the steps of a Cluster that runs", () => {
 
         assert.deepEqual(recorded.slice(3), Array<string>(3).fill("control-plane-3-settle"));
     });
-
-    /** A membership without output has not ended well, and is recorded by those who wait for it. */
-    const withoutMembers: typeof clusterOutputs = (resource) =>
-        resource.name.endsWith("-membership") ? {} : clusterOutputs(resource);
 
     /** For each node, the step of another one that must be done before it may be disturbed. */
     async function drainsAfter(
