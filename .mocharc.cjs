@@ -13,8 +13,13 @@ process.env.SHLVL ??= "1";
 
 module.exports = {
     // The mocks make so much that is soon forgotten that a third of their time went into collecting it, bit by bit.
-    "node-option": ["import=tsx", "min-semi-space-size=64", "max-semi-space-size=64"],
-    require: ["./test/support/fakeNodesFolder.ts"],
+    "node-option": [
+        "import=tsx",
+        "min-semi-space-size=64",
+        "max-semi-space-size=64",
+        "disable-warning=ExperimentalWarning",
+    ],
+    require: ["./test/support/fakeNodesFolder.ts", "./test/support/withoutProgramLog.ts"],
     spec: namesFiles ? [] : ["test/**/*.test.ts"],
     ignore: namesFiles ? [] : ["test/e2e/**", "test/contract/**", "test/**/*.sh.test.ts"],
     "forbid-only": true,
