@@ -136,6 +136,9 @@ config:
   registryMirrors:
     description: "Registry to URLs of mirrors that containerd asks before it; for example {docker.io: [https://mirror.example.com]}"
     default: {}
+  registryCas:
+    description: Certificates of the CAs of registries and mirrors by their host
+    default: {}
   registryLogins:
     description: Logins of registries and mirrors by their host; for example by pulumi config set --secret registryLogins
     default: {}

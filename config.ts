@@ -25,7 +25,7 @@ import { countRules } from "./config/rules/nodes";
 import { patchRules } from "./config/rules/patches";
 import { nodeListRules, poolRules } from "./config/rules/poolRules";
 import { registryLoginRules } from "./config/rules/registryLogins";
-import { registryMirrorRules } from "./config/rules/registryMirrors";
+import { registryCaRules, registryMirrorRules } from "./config/rules/registryMirrors";
 import { renewalRules } from "./config/rules/renewal";
 import { snapshotRules } from "./config/rules/snapshots";
 import { staticPodRules } from "./config/rules/staticPods";
@@ -58,6 +58,7 @@ const rules: readonly Rule[] = [
     sysctlRules,
     containerdRules,
     registryMirrorRules,
+    registryCaRules,
     registryLoginRules,
     haproxyRules,
     renewalRules,

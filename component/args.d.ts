@@ -173,6 +173,10 @@ export interface KubeadmClusterArgs {
      */
     registryMirrors?: pulumi.Input<Record<string, any>>;
     /**
+     * Certificates of the CAs of registries and mirrors by their host.
+     */
+    registryCas?: pulumi.Input<Record<string, any>>;
+    /**
      * Logins of registries and mirrors by their host.
      */
     registryLogins?: pulumi.Input<Record<string, any>>;

@@ -17,7 +17,8 @@ export function schema(): Record<string, { description: string; default: unknown
     return ofEach((name, key, description) => {
         // Of a sentence with links and code, its words.
         const [summary = ""] = description.replace(/`|\[([^\]]*)\]\([^)]*\)/g, "$1").split(/\.(?: |$)/);
-        const example = key.example ?? ("default" in key ? inline(key.default) : undefined);
+        const example =
+            key.example ?? ("default" in key && inline(key.default) !== "{}" ? inline(key.default) : undefined);
         const how = key.secret === true ? `by pulumi config set --secret ${name}` : example;
         return {
             description: how === undefined ? summary : `${summary}; for example ${how}`,

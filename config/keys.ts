@@ -24,6 +24,7 @@ import {
     wholeNumber,
     word,
 } from "./values/readers";
+import { registryCas } from "./values/registryCas";
 import { registryLogins } from "./values/registryLogins";
 import { registryMirrors } from "./values/registryMirrors";
 import { etcdSnapshots } from "./values/snapshots";
@@ -271,6 +272,8 @@ export const clusterKeys = {
         default: {},
         example: "{docker.io: [https://mirror.example.com]}",
     },
+    /** Certificates of the CAs of registries and mirrors by their host. See [CAs of registries](#cas-of-registries). */
+    registryCas: { type: "map of texts", read: registryCas, default: {} },
     /** Logins of registries and mirrors by their host. See [logins of registries](#logins-of-registries). */
     registryLogins: { type: "map of logins", read: registryLogins, default: {}, secret: true },
     /** Lines for sections of haproxy.cfg. See [the load balancer](#the-load-balancer). */

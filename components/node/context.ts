@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { ClusterConfig } from "../../config/clusterConfig";
+import type { RegistryCas } from "../../config/values/registryCas";
 import type { RegistryLogins } from "../../config/values/registryLogins";
 import type { RegistryMirrors } from "../../config/values/registryMirrors";
 import type { EtcdSnapshots } from "../../config/values/snapshots";
@@ -43,6 +44,7 @@ export interface NodeContext extends Downloads {
     /** TOML; empty for none. */
     readonly containerd: string;
     readonly registryMirrors: RegistryMirrors;
+    readonly registryCas: RegistryCas;
     readonly registryLogins: RegistryLogins;
     /** Whether the kubelet tolerates swap, so that it need not be turned off. */
     readonly keepSwap: boolean;
@@ -146,6 +148,7 @@ export function joiningContext(
         sysctls: config.sysctls ?? {},
         containerd: config.containerd,
         registryMirrors: config.registryMirrors,
+        registryCas: config.registryCas,
         registryLogins: config.registryLogins,
         renewCertificatesBefore: config.renewCertificatesBefore,
         etcdSnapshots: config.etcdSnapshots,

@@ -23,9 +23,11 @@ export function describe(args: NodeArgs): pulumi.Inputs {
     const own = Object.keys(kubelet).length === 0 ? {} : { kubelet };
     const containerd = [context.containerd, args.containerd].filter((text) => text !== "");
     const registryLogins = Object.keys(context.registryLogins);
+    const registryCas = Object.keys(context.registryCas);
     const images = {
         ...(containerd.length === 0 ? {} : { containerd }),
         ...(Object.keys(context.registryMirrors).length === 0 ? {} : { registryMirrors: context.registryMirrors }),
+        ...(registryCas.length === 0 ? {} : { registryCas }),
         ...(registryLogins.length === 0 ? {} : { registryLogins }),
     };
     const sysctls = Object.keys(context.sysctls).length === 0 ? {} : { sysctls: context.sysctls };
@@ -70,7 +72,7 @@ export function prepareValues({
         KUBERNETES_VERSION: context.clusterConfiguration.kubernetesVersion,
         PAUSE_IMAGE: context.pauseImage,
         ...containerdValues(context.containerd, containerd, loginSettings(context.registryLogins)),
-        ...mirrorValues(context.registryMirrors),
+        ...mirrorValues(context.registryMirrors, context.registryCas),
         ...(role === "worker"
             ? {}
             : {
@@ -191,7 +193,7 @@ export function settleValues(args: NodeArgs): Values {
         KUBERNETES_VERSION: context.clusterConfiguration.kubernetesVersion,
         PAUSE_IMAGE: context.pauseImage,
         ...containerdValues(context.containerd, containerd, loginSettings(context.registryLogins)),
-        ...mirrorValues(context.registryMirrors),
+        ...mirrorValues(context.registryMirrors, context.registryCas),
         IMAGES: imagesOf(args),
         ...downloadValues(context),
         DIRECT: withoutProxy(args),

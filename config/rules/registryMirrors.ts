@@ -2,7 +2,7 @@ import type { ClusterConfig } from "../clusterConfig";
 import { isRegistry, repeated } from "../../base/names";
 
 /** What containerd takes for each registry that has no mirrors of its own. */
-const allOthers = "_default";
+export const allOthers = "_default";
 const mirrorUrl = /^https?:\/\/([\w.-]+|\[[\da-fA-F:]+\])(:\d{1,5})?(\/[\w.~/-]+)?$/;
 
 /** Registries are hosts, and each mirror is a URL without a login. */
@@ -25,6 +25,13 @@ export function registryMirrorRules({ registryMirrors: mirrors }: ClusterConfig)
             (url) => `registryMirrors: ${registry}: ${url} is given more than once; keep one of them`,
         ),
     ]);
+}
+
+/** CAs are for hosts. */
+export function registryCaRules({ registryCas }: ClusterConfig): string[] {
+    return Object.keys(registryCas)
+        .filter((registry) => !isRegistry(registry))
+        .map((registry) => `registryCas: "${registry}" is not a host; for example harbor.example.com`);
 }
 
 /** Whether a text is the URL of a mirror, of that form and with an address and a port that can be. */

@@ -47,3 +47,16 @@ describe("mirrorValues", () => {
         });
     });
 });
+
+describe("the CA of a registry", () => {
+    it("counts for its host alone, which keeps the mirrors of all others", () => {
+        const ca = 'ca = "/etc/containerd/certs.d/own.example.com/hosts.toml"';
+        const [own, other] = ["https://own.example.com:443", "https://own.example.com:5000"] as const;
+        const mirrors = `${hostsToml([own])}\n${ca}\n\n${hostsToml([other])}`;
+
+        assert.deepEqual(mirrorValues({ _default: [own, other] }, { "own.example.com": "PEM\n" }), {
+            REGISTRIES: ["_default", "own.example.com"],
+            REGISTRY_HOSTS: [mirrors, `${ca}\ncertificates = '''\nPEM\n'''\n\n${mirrors}`],
+        });
+    });
+});

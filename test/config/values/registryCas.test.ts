@@ -1,0 +1,34 @@
+import assert from "node:assert/strict";
+import { caCertificate } from "../../support/caCertificate";
+import { configOf, problemsOf } from "../../support/configOf";
+
+const pem = `${caCertificate.trim()}\n`;
+
+describe("registryCas", () => {
+    for (const [title, text, expected] of [
+        ["of Windows", `\uFEFF${pem.replaceAll("\n", "\r\n")}`, pem],
+        ["that YAML has folded into one line", pem.replaceAll("\n", " "), pem],
+        ["that was copied from JSON", pem.replaceAll("\n", "\\n"), pem],
+        ["with two certificates and words between them", `subject=one\n${pem}'''two\n${pem}`, pem + pem],
+    ] as const) {
+        it(`takes a text ${title}`, () => {
+            assert.deepEqual(configOf({ registryCas: { "Harbor.example.com:5000": text } }).registryCas, {
+                "harbor.example.com:5000": expected,
+            });
+        });
+    }
+
+    for (const [title, registryCas, expected] of [
+        ["a path", { "harbor.example.com": "/etc/ca.crt" }, /^registryCas: harbor.example.com: it has no -----BEGIN/],
+        [
+            "a certificate that is cut off",
+            { "harbor.example.com": pem + pem.slice(0, 200) },
+            /its certificate 2 cannot be read/,
+        ],
+        ["more than a host", { "harbor.example.com/team": pem }, /"harbor.example.com\/team" is not a host/],
+    ] as const) {
+        it(`refuses ${title}`, () => {
+            assert.match(problemsOf({ registryCas }).join("\n"), expected);
+        });
+    }
+});

@@ -1,0 +1,68 @@
+import assert from "node:assert/strict";
+import { createServer, type Server } from "node:https";
+import { localCluster } from "../../support/clusters";
+import { run, waitFor } from "../../support/command";
+
+/** This computer, in the network of the machines. */
+const address = "172.31.217.1";
+const registry = `${address}:5443`;
+const cluster = localCluster("e2e-ca", 217, {
+    controlPlaneNodes: 1,
+    workerNodes: 0,
+    registryMirrors: { "mirrored.invalid": [`https://${registry}`] },
+});
+
+describe("a registry with a CA of its own", () => {
+    const asked = new Set<string | undefined>();
+    let server: Server | undefined;
+    let pem: string;
+
+    before(async () => {
+        await cluster.isStarted();
+        const subject = ["-subj", "/CN=registry", "-addext", `subjectAltName=IP:${address}`];
+        pem = await run("openssl", ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", "-", ...subject]);
+        server = createServer({ key: pem, cert: pem }, ({ url }, response) => {
+            asked.add(url?.split("/")[2]);
+            response.writeHead(404).end();
+        }).listen(5443, address);
+    });
+
+    after(async () => {
+        server?.close().closeAllConnections();
+        await cluster.stop();
+    });
+
+    it("is refused at first", async () => {
+        assert.match(await pull(registry, "before"), /unknown authority/);
+    });
+
+    it("is asked for images with registryCas, also as a mirror", async () => {
+        cluster.configure({ registryCas: { [registry]: pem.slice(pem.indexOf("-----BEGIN CERTIFICATE")) } });
+        await cluster.start().succeeds();
+
+        await pull(registry, "direct");
+        await pull("mirrored.invalid", "mirrored");
+
+        assert.deepEqual([...asked], ["direct", "mirrored"]);
+    });
+
+    it("is refused again without the key", async () => {
+        cluster.configure({ registryCas: undefined });
+        await cluster.start().succeeds();
+
+        assert.match(await pull(registry, "after"), /unknown authority/);
+    });
+});
+
+/** Why a pod does not get an image, which the registry does not have. */
+async function pull(host: string, name: string): Promise<string> {
+    await cluster.kubectl(["run", name, "--image", `${host}/${name}:1`]);
+    const message = "jsonpath={.status.containerStatuses[0].state.waiting.message}";
+    const words = await waitFor(
+        `the pull of ${name}`,
+        300,
+        async () => (await cluster.kubectl(["get", "pod", name, "--output", message])) || undefined,
+    );
+    await cluster.kubectl(["delete", "pod", name]);
+    return words;
+}
