@@ -11,6 +11,8 @@ const project = join(__dirname, "../../..");
 
 /** A stack of the program under the real engine, whose machines a stand-in takes for made. */
 export class StandInStack {
+    /** The folder of the program that runs. */
+    program = project;
     private readonly folder = mkdtempSync(join(tmpdir(), "stand-in-stack-"));
     private readonly file = join(this.folder, "Pulumi.dev.yaml");
     private readonly environment = engineEnvironment(this.folder, ["command"]);
@@ -68,7 +70,15 @@ export class StandInStack {
         const keys = Object.entries(config).map(([key, value]): [string, unknown] => [`pulumi-kubeadm:${key}`, value]);
         writeFileSync(join(this.folder, "log"), "");
         writeFileSync(this.file, stringify({ config: Object.fromEntries(keys) }) + this.salt);
-        return this.run(project, ...command, "--stack", "dev", "--config-file", this.file, "--skip-plugin-pre-install");
+        return this.run(
+            this.program,
+            ...command,
+            "--stack",
+            "dev",
+            "--config-file",
+            this.file,
+            "--skip-plugin-pre-install",
+        );
     }
 
     private run(cwd: string, ...args: readonly string[]) {
