@@ -7,4 +7,4 @@ scripts/install-node-modules.sh
 [[ " $* " == *".test.ts "* ]] || set -- 'test/contract/**/*.test.ts' "$@"
 # Without the project's configuration, which leaves these tests out of `npm test`.
 exec npx mocha --no-config --import=tsx --require=./test/contract/support/requirePlugin.ts \
-  --forbid-only --timeout=10m "$@"
+  --parallel --jobs=2 --forbid-only --timeout=10m "$@"

@@ -10,7 +10,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/prepare.sh"
 source "$scripts/scenarios.sh"
 
 readonly folder=test/e2e/scenarios/dayTwo
-readonly all=(replace replaceMore workerPools endedToken hosts hostsEtcd hostsVirtualAddress reconfigure review renewal hardening reboot withoutNodes status scale killedEngine lostMachine deadMachine restore upgrade externalEtcd scaleEtcd lostMembers restoreEtcd userData ownNetwork app ownProgram newProject online years)
+readonly all=(replace replaceMore workerPools endedToken hosts hostsEtcd hostsVirtualAddress reconfigure review renewal hardening reboot withoutNodes status scale fiveControlPlanes firstFormat registryCa killedEngine lostMachine deadMachine restore upgrade externalEtcd scaleEtcd lostMembers restoreEtcd userData ownNetwork app ownProgram newProject online years)
 
 main() {
   local argument flags=() scenarios=() versions

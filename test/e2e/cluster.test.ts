@@ -11,4 +11,4 @@ import "./scenarios/refusals";
 import "./scenarios/secretsStayHidden";
 import "./scenarios/lostControlPlane";
 import "./scenarios/stop";
-import "./scenarios/sizes";
+import "./scenarios/oneNode";

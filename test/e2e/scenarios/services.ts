@@ -12,14 +12,13 @@ while true; do
   [ -z "$answer" ] || : >"/tmp/seen-$answer"
   seen=$(ls /tmp | grep -c '^seen-')
   echo "$address answered: $answer; $seen of $NODES nodes"
-  [ "$seen" -lt "$NODES" ] || : >/tmp/ready
+  [ "$seen" -lt "$NODES" ] || { : >/tmp/ready; wait; }
   sleep 0.2
 done
 `;
 
 describe("a pod on every node", () => {
     before(() => cluster.isStarted());
-    // They go on asking, which would keep the processors of a small machine busy in all scenarios after this one.
     after(() => cluster.kubectl(["delete", "daemonset,service", "answers", "--ignore-not-found"]));
 
     it("reaches by name a Service with endpoints on all nodes", async () => {

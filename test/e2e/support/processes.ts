@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 
 const intervalMilliseconds = 100;
+/** A process is read in so many intervals, and then once in as many: all machines together have hundreds that stay. */
+const looks = 20;
 
 /** The command lines of all processes of this computer, those in the machines included, while it runs. */
 export class CommandLines {
@@ -9,8 +11,10 @@ export class CommandLines {
     private readonly timer: NodeJS.Timeout;
 
     constructor() {
+        let ages = new Map<number, number>();
         this.timer = setInterval(() => {
-            for (const pid of pids()) {
+            ages = new Map(pids().map((pid) => [pid, (ages.get(pid) ?? 0) + 1]));
+            for (const [pid] of [...ages].filter(([, age]) => age < looks || age % looks === 0)) {
                 this.seen.add(fileOf(pid, "cmdline").replaceAll("\0", " "));
             }
         }, intervalMilliseconds);

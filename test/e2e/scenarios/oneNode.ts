@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { localCluster } from "../support/clusters";
+import { hardeningHolds } from "../support/hardening";
 
-describe("a cluster of one control plane without workers", () => {
+describe("a hardened cluster of one control plane without workers", () => {
     const one = localCluster("e2e-one", 241, {
         controlPlaneNodes: 1,
         workerNodes: 0,
+        hardened: true,
     });
 
     it("comes up", async () => {
@@ -38,6 +40,8 @@ describe("a cluster of one control plane without workers", () => {
         assert.deepEqual(new Set(places.split(" ")), new Set(["control-plane-1"]));
     });
 
+    it("encrypts Secrets, logs who made them, and refuses privileged pods", () => hardeningHolds(one));
+
     it("is refused two control planes in the preview", async () => {
         one.configure({ controlPlaneNodes: 2 });
 
@@ -45,20 +49,5 @@ describe("a cluster of one control plane without workers", () => {
 
         assert.match(output, /controlPlaneNodes: 2 cannot keep quorum; use 1, 3, 5/);
         await one.stop();
-    });
-});
-
-describe("a cluster of five control planes", () => {
-    const five = localCluster("e2e-five", 242, {
-        controlPlaneNodes: 5,
-        workerNodes: 0,
-    });
-
-    it("comes up with five members of etcd", async () => {
-        await five.isStarted();
-
-        assert.equal((await five.readyNodes()).length, 5);
-        assert.equal((await five.etcdMembers()).filter((member) => member.endsWith(" started")).length, 5);
-        await five.stop();
     });
 });
