@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { project } from "../support/cluster";
+import { startDocker } from "../support/cluster";
 import { run } from "../support/command";
 import { processesWith } from "../support/processes";
 import { cluster } from "../support/shared";
@@ -62,11 +62,6 @@ describe("npm stop", () => {
 
 async function inspect(template: string, containers: readonly string[]): Promise<string[]> {
     return words(await run("docker", ["inspect", "--format", template, ...containers]));
-}
-
-/** A daemon that `npm start` started ends with the last container; it has to run to be asked what it still holds. */
-async function startDocker(): Promise<void> {
-    await run("bash", ["-o", "errexit", "-c", "source scripts/prepare.sh; ensure_docker"], { folder: project });
 }
 
 /** Where pulumi and kubectl write unless they are told where. */

@@ -38,6 +38,11 @@ export function removeTemporaryFiles(): void {
     rmSync(temporary, { recursive: true, force: true });
 }
 
+/** A daemon that `npm start` started ends with the last container. */
+export async function startDocker(): Promise<void> {
+    await run("bash", ["-o", "errexit", "-c", "source scripts/prepare.sh; ensure_docker"], { folder: project });
+}
+
 /** A cluster on local machines in a stack of its own, handled with the scripts that a user has. */
 export class LocalCluster {
     /** The stack's own folder: state, kubeconfig, login key. */

@@ -3,6 +3,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { programOfFirstFormat } from "../../../support/firstFormat";
 import { isSettled, underTraffic } from "../../support/change";
+import { startDocker } from "../../support/cluster";
 import { controlPlanes, localCluster } from "../../support/clusters";
 import { run, waitFor } from "../../support/command";
 import { isHealthyWith } from "../../support/status";
@@ -12,6 +13,7 @@ const cluster = localCluster("e2e-format", 218, { controlPlaneNodes: 3, workerNo
 describe("a running cluster with format 1 of the state", () => {
     before(async function () {
         const folder = programOfFirstFormat(this);
+        await startDocker();
         // It makes the stack, and the status writes its kubeconfig.
         await cluster.pulumi("preview").succeeds();
         const stack = ["--stack", cluster.stack, "--config-file", join(cluster.folder, `Pulumi.${cluster.stack}.yaml`)];
