@@ -31,14 +31,13 @@ go_step() {
   step "$1" "${product_of[$module]}" compile "$1" "$modules/$module" "${@:3}"
 }
 
-# compile TITLE FOLDER ARGUMENT...: Go compiles packages in the order in which it lists them, and names each unless it is in the
-# cache. So one that is named says how far the build is.
+# compile TITLE FOLDER ARGUMENT...: Go names each package that it compiles, and says beforehand which ones its cache lacks.
 compile() {
   local title=$1 out=$PWD packages patched
   cd "$2" || return
   patched=$(patched_source "$out.source") || return
   set -- "$1" "$2" ${patched:+"$patched"} "${@:3}"
-  packages=$(go list -deps "${@:3}")
+  packages=$(go list -deps -f '{{if .Stale}}{{.ImportPath}}{{end}}' "${@:3}")
   go build -o "$out/" -v "${@:3}" 2>&1 | show_packages "$title" "$(basename "${out%-*}")" "$packages"
   rm -rf "$out.source"
 }
@@ -61,17 +60,13 @@ patched_source() {
 
 # show_packages TITLE WORK PACKAGES
 show_packages() {
-  local -A place=()
-  local line count=0 last=0
-  while read -r line; do
-    count=$((count + 1))
-    place[$line]=$count
-  done <<<"$3"
+  local line count compiled=0
+  count=$(wc --lines <<<"$3")
   while IFS= read -r line; do
     printf '%s\n' "$line"
-    if ((${place[${line:-none}]:-0} > last)); then
-      last=${place[$line]}
-      progress "$2" $((last * 97 / count)) "$1 ($last of $count packages)"
+    if [[ $line != *" "* ]] && ((compiled < count)); then
+      compiled=$((compiled + 1))
+      progress "$2" $((compiled * 97 / count)) "$1 ($compiled of $count packages)"
     fi
   done
 }

@@ -24,4 +24,8 @@ if ! "${sudo[@]}" true 2>/dev/null; then
 fi
 say "installing ${missing[*]} from the distribution's packages"
 "${sudo[@]}" apt-get update -qq
-"${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-install-recommends "${missing[@]}" >/dev/null
+# It has warnings also where all goes well.
+if ! words=$("${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-install-recommends "${missing[@]}" 2>&1); then
+  tail --lines 20 <<<"$words" >&2
+  exit 1
+fi
