@@ -165,6 +165,12 @@ config:
   localApiPort:
     description: Port of the API server on this computer's 127.0.0.1, or of a tunnel on platform aws; best below 32768, where outgoing ports begin; for example 16443
     default: 16443
+  localLoadBalancers:
+    description: 1, or 2 with an address that moves between them, on platform local; for example 1
+    default: 1
+  localSshPort:
+    description: Port on this computer's 127.0.0.1 over which machines of platform local are reached, where Docker does not route to containers; for example 16022
+    default: ""
   hosts:
     description: "The machines of platform hosts by name: address, host, port, user and hostKey; for example {worker-1: {address: 10.0.0.21, hostKey: ssh-ed25519 AAAA}}"
     default: {}

@@ -111,16 +111,15 @@ function frontEffects(before: ClusterFacts, after: ClusterFacts, { balancerKeys 
         ...replaced,
         ...balancerKeys.map((key) => ({ name: loadBalancer, key, effect: anotherInFront })),
     ];
-    const hasOther = before.machines?.[secondLoadBalancer] !== undefined && balancers.length === 1;
+    const isPair = before.machines?.[secondLoadBalancer] !== undefined || before.localLoadBalancers === 2;
+    const hasOther = isPair && balancers.length === 1;
     const until = hasOther ? "the other one serves the API until then" : "the API gives no answer until then";
     return [
         ...balancers.flatMap(({ name, key, effect }) => lines([name], `${effect}, and ${until}`, key)),
         ...(isDeepStrictEqual(before.settings.haproxy, after.settings.haproxy)
             ? []
             : lines(
-                  [loadBalancer, secondLoadBalancer].filter(
-                      (name) => name === loadBalancer || before.machines?.[name] !== undefined,
-                  ),
+                  isPair ? [loadBalancer, secondLoadBalancer] : [loadBalancer],
                   "HAProxy reloads, connections go on",
                   "haproxy",
               )),

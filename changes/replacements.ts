@@ -67,7 +67,8 @@ function addressOf(machine = ""): string {
 }
 
 /** What the rules need to know of a cluster. */
-type Cluster = RestoredCluster & Pick<ClusterFacts, keyof Replacements | "platform" | "adminLogin">;
+type Cluster = RestoredCluster &
+    Pick<ClusterFacts, keyof Replacements | "platform" | "adminLogin" | "localLoadBalancers">;
 
 /** Why nodes must not get another machine in this update, each with the safe way. */
 export function replacementRules(before: Cluster, after: Cluster): string[] {
@@ -129,21 +130,30 @@ function lossRules(before: Cluster, after: Cluster): string[] {
 
 /** Evictions run on the machine that did them so far, by the login of that time; another machine is cleared before. */
 function adminRules(before: Cluster, after: Cluster): string[] {
+    const machine = changedAdmin(before, after);
+    const replaced = replacedNodes(before, after);
+    const stay = namesOf(after).filter((name) => !replaced.includes(name));
+    const leaving = namesOf(before).filter((name) => !stay.includes(name));
+    return machine === undefined || leaving.length === 0
+        ? []
+        : [
+              `${machine} cannot be another machine, or have another login, in the update in which nodes leave (${leaving.join(", ")}), ` +
+                  "for it takes them out; change it alone first, and the nodes in a second update",
+          ];
+}
+
+/** "key: machine", if the admin machine or its login is another one. */
+function changedAdmin(before: Cluster, after: Cluster): string | undefined {
+    if (before.localLoadBalancers !== after.localLoadBalancers) {
+        return `localLoadBalancers: ${loadBalancer}`;
+    }
     const machine = [loadBalancer, admin].find((name) => before.machines?.[name] !== undefined);
     const { adminLogin = after.adminLogin } = before;
     const isSame = machine === undefined || before.machines?.[machine] === after.machines?.[machine];
     if (isSame && adminLogin === after.adminLogin) {
-        return [];
+        return undefined;
     }
-    const replaced = replacedNodes(before, after);
-    const stay = namesOf(after).filter((name) => !replaced.includes(name));
-    const leaving = namesOf(before).filter((name) => !stay.includes(name));
-    return leaving.length === 0
-        ? []
-        : [
-              `${machine === undefined ? "awsBastion: the bastion" : `hosts: ${machine}`} cannot be another machine, or have another login, in the update in which nodes leave (${leaving.join(", ")}), ` +
-                  "for it takes them out; change it alone first, and the nodes in a second update",
-          ];
+    return machine === undefined ? "awsBastion: the bastion" : `hosts: ${machine}`;
 }
 
 /** While a member is another machine, one that lives must be where the others and API servers are told that it is. */

@@ -23,6 +23,7 @@ check_first() {
     run_program scripts/checks/main.ts "$STACK" "$known" "$CACHE" "$(cost_of 2 "${work[@]}")"
     if [[ $(configured platform local) == local ]]; then
       docker_problem | sed 's/^/problem /'
+      [[ -n $(configured localSshPort "") ]] || route_problem | sed 's/^/problem /'
     fi
   )
   problems=$(sed --quiet 's/^problem /  /p' <<<"$findings")

@@ -2,6 +2,7 @@
 # Sourced: what keeps this computer's Docker from running machines, told before anything is downloaded for them.
 
 readonly engine="Docker Engine on this Linux itself: https://docs.docker.com/engine/install"
+readonly unreached="whose containers are not reached at their own addresses"
 
 # Prints why Docker cannot run the machines; nothing where it can, or where it can be installed or started.
 docker_problem() {
@@ -33,19 +34,23 @@ installation_problem() {
   fi
 }
 
-# fitness_problem SEEN: a Docker that answers may keep its containers where this computer does not reach them.
+# fitness_problem SEEN: a Docker that answers may still be unfit.
 fitness_problem() {
-  local instead="whose containers are not reached at their own addresses; the machines of platform local take $engine"
-  if [[ $1 == *"Docker Desktop"* ]]; then
-    echo "this is Docker Desktop, $instead"
-  elif [[ $(docker_endpoint) == ssh://* ]]; then
-    echo "this is another computer's Docker, $instead"
+  if [[ $(docker_endpoint) == ssh://* ]]; then
+    echo "this is another computer's Docker, $unreached; the machines of platform local take $engine"
   elif [[ $(docker version --format '{{range .Server.Components}}{{.Name}} {{end}}' 2>/dev/null) == *Podman* ]]; then
     echo "it is Podman that answers to docker; the machines of platform local take $engine"
   elif [[ $1 == *name=rootless* ]]; then
-    echo "this Docker is rootless, $instead"
+    echo "this Docker is rootless, and a node has to set parameters of the kernel; the machines of platform local take $engine"
   elif [[ $(readlink --canonicalize "$(command -v docker)") == */snap* && $CACHE != "$HOME"/[!.]* ]]; then
     echo "this Docker is Ubuntu's snap, which does not see $CACHE; set PULUMI_KUBEADM_CACHE to a folder of your home that is not hidden, or install docker.io with apt-get instead"
+  fi
+}
+
+# Prints why a stack without localSshPort would not reach its machines.
+route_problem() {
+  if [[ $(docker info --format '{{.OperatingSystem}}' 2>/dev/null) == *"Docker Desktop"* ]]; then
+    echo "this is Docker Desktop, $unreached; add pulumi-kubeadm:localSshPort: 16022 to the stack's file (docs/local.md)"
   fi
 }
 

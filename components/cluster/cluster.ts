@@ -92,6 +92,7 @@ export class Cluster extends pulumi.ComponentResource {
                     { parent: this },
                 ),
         );
+        platform.whenBalancing?.(balancers);
         // Where machines are replaced, one may wait for the eviction of another one.
         const made = exists ? [] : platform.machines.map(({ resource }) => resource);
         const evicted = evictions(`${name}-evictions`, args.data, made, { parent: this });

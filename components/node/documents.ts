@@ -29,7 +29,9 @@ export function certSANs({
     endpoint,
     clusterConfiguration: cluster,
 }: Pick<JoiningContext, "endpoint" | "clusterConfiguration">): pulumi.Output<string[]> {
-    return endpoint.apply(({ forOperator }) => [...new Set([...cluster.certSANs, forOperator.replace(/:\d+$/, "")])]);
+    return endpoint.apply(({ forOperator, certSAN }) => [
+        ...new Set([...cluster.certSANs, certSAN ?? forOperator.replace(/:\d+$/, "")]),
+    ]);
 }
 
 /** JoinConfiguration without what a node discovers the cluster by. */

@@ -7,6 +7,8 @@ export interface Endpoint {
     readonly forNodes: string;
     /** By the operator's computer. */
     readonly forOperator: string;
+    /** What certificates name beside the nodes' endpoint. @default the operator's host */
+    readonly certSAN?: string;
 }
 
 /** A plugin of the kubelet that knows a login of a registry. */
@@ -56,6 +58,8 @@ export interface Platform {
     readonly machines: readonly Machine[];
     /** Where HAProxy is set up; none where the platform brings a load balancer of its own, or needs none. */
     readonly loadBalancers: readonly Machine[];
+    /** Is told of HAProxy on each of them, where a machine waits for another one to serve. */
+    readonly whenBalancing?: (balancers: readonly pulumi.Resource[]) => void;
     readonly endpoint: pulumi.Output<Endpoint>;
     /** What a machine's way to the endpoint needs. */
     readonly wayToEndpoint: readonly pulumi.Resource[];

@@ -43,7 +43,7 @@ function selfProblem(host: string): string | undefined {
     return isSelf ? `${host} is each machine itself; use a name or an address that all machines reach` : undefined;
 }
 
-function portRules(key: string, port: number): string[] {
+export function portRules(key: string, port: number): string[] {
     const problem = portProblem(port);
     return problem === undefined ? [] : [`${key}: ${problem}`];
 }

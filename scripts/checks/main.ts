@@ -42,7 +42,8 @@ async function computerFindings(
     const own = running.filter((each) => each.cluster === cluster);
     return [
         ...(own.length > 0 && !isKnown ? [strangers(cluster, own)] : []),
-        ...(await portFindings(config.localApiPort, running, cluster)),
+        ...(await portFindings("localApiPort", config, running, cluster)),
+        ...(await portFindings("localSshPort", config, running, cluster)),
         ...subnetFindings(config.localSubnet, {
             ofDocker: networksBeside(cluster),
             routes: routes(),
@@ -63,7 +64,15 @@ function strangers(cluster: string, own: readonly Container[]): Finding {
     return { isProblem: true, text };
 }
 
-async function portFindings(port: number, running: readonly Container[], cluster: string): Promise<Finding[]> {
+async function portFindings(
+    key: "localApiPort" | "localSshPort",
+    { [key]: port }: ClusterConfig,
+    running: readonly Container[],
+    cluster: string,
+): Promise<Finding[]> {
+    if (port === undefined) {
+        return [];
+    }
     const holder = running.find(
         ({ ports }) => ports.includes(`127.0.0.1:${port}->`) || ports.includes(`0.0.0.0:${port}->`),
     );
@@ -74,7 +83,7 @@ async function portFindings(port: number, running: readonly Container[], cluster
     return [
         {
             isProblem: true,
-            text: `localApiPort: ${port} of this computer is taken${by}; choose another one, or free it`,
+            text: `${key}: ${port} of this computer is taken${by}; choose another one, or free it`,
         },
     ];
 }

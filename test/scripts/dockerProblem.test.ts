@@ -32,14 +32,14 @@ describe("a Docker that cannot run the machines", () => {
             expected: "",
         },
         {
-            title: "is Docker Desktop",
+            title: "is none with Docker Desktop",
             docker: client('echo "Docker Desktop [name=seccomp]"'),
-            expected: `this is Docker Desktop, ${unreached}`,
+            expected: "",
         },
         {
             title: "is rootless",
             docker: client('echo "Ubuntu 24.04 [name=seccomp name=rootless]"'),
-            expected: `this Docker is rootless, ${unreached}`,
+            expected: `this Docker is rootless, and a node has to set parameters of the kernel; the machines of platform local take ${engine}`,
         },
         {
             title: "is another computer's",

@@ -11,7 +11,7 @@ import { overSsh } from "../../machine/overSsh";
 import { readScript, Script } from "../../machine/script";
 import type { Endpoint, MachineRecords, Platform } from "../platform";
 import { knownHosts, type Machine, type Role } from "../../machine/machine";
-import { VirtualAddress } from "./virtualAddress";
+import { VirtualAddress } from "../virtualAddress";
 
 const claimMachine = new Script(
     "components/platforms/hosts/claim-machine.sh",

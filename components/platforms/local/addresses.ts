@@ -2,6 +2,8 @@ import { addressAt, parseSubnet, size } from "../../../base/subnet";
 
 const loadBalancer = 5;
 const workers = 100;
+/** Two load balancers share the address of a single one, so the endpoint is the same. */
+const pair = { "load-balancer": 6, "load-balancer-2": 7 };
 /** The host of a machine is that of its role and its number. */
 const roles: Readonly<Record<string, number>> = { "control-plane": 10, etcd: 30, worker: workers };
 /** Hosts for all other machines. */
@@ -22,6 +24,11 @@ export function localAddress(subnet: string, name: string, hosts: Hosts = {}): s
         throw new Error(`${name} is not the name of a local machine`);
     }
     return addressAt(parseSubnet(subnet), host);
+}
+
+/** The own address of one of two load balancers. */
+export function pairAddress(subnet: string, name: keyof typeof pair): string {
+    return addressAt(parseSubnet(subnet), pair[name]);
 }
 
 /**

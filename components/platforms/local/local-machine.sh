@@ -54,10 +54,10 @@ thaw() {
 }
 
 create_container() {
-  local flags=()
-  if [[ -n $PUBLISH ]]; then
-    flags+=(--publish "$PUBLISH")
-  fi
+  local port flags=()
+  for port in $PUBLISH; do
+    flags+=(--publish "$port")
+  done
   if [[ -n $CPUS ]]; then
     flags+=(--cpus "$CPUS")
   fi
@@ -74,7 +74,7 @@ create_container() {
     "$IMAGE" >/dev/null
 }
 
-# The entry point waits for the host key, so it comes last.
+# The entry point waits for the host key, so it comes last. A step that comes over another machine does not wait for sshd.
 keys_script() {
   cat <<SCRIPT
 set -e
@@ -85,6 +85,8 @@ cat >/etc/ssh/ssh_host_ed25519_key.new <<'KEY'
 $HOST_KEY
 KEY
 mv /etc/ssh/ssh_host_ed25519_key.new /etc/ssh/ssh_host_ed25519_key
+timeout 300 sh -c 'until grep -q ":0016 0*:0000 0A" /proc/net/tcp; do sleep 0.1; done' ||
+  echo '$NODE: sshd does not listen after 300 s; see docker logs $container' >&2
 SCRIPT
 }
 

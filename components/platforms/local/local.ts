@@ -1,4 +1,4 @@
-import { loadBalancer } from "../../../base/machinesInFront";
+import { loadBalancer, secondLoadBalancer } from "../../../base/machinesInFront";
 import type { PlatformDefinition } from "../platformDefinition";
 import { assignHosts, localAddress } from "./addresses";
 import { localChanges, localFacts } from "./facts";
@@ -6,7 +6,8 @@ import { localRules } from "./rules";
 
 /** Containers on this computer. */
 export const local: PlatformDefinition = {
-    machinesInFront: () => [loadBalancer],
+    machinesInFront: ({ localLoadBalancers }) =>
+        localLoadBalancers === 2 ? [loadBalancer, secondLoadBalancer] : [loadBalancer],
     sizeKey: "workerPools",
     surges: false,
     clears: false,

@@ -3,7 +3,7 @@ import { PrivateKey } from "@pulumi/tls";
 import type { MachineSize } from "../../../config/pools";
 import { LocalScript } from "../../machine/localScript";
 import { Script } from "../../machine/script";
-import type { Machine, Role } from "../../machine/machine";
+import type { Connection, Machine, Role } from "../../machine/machine";
 
 const localMachine = new Script("components/platforms/local/local-machine.sh");
 
@@ -26,12 +26,14 @@ export interface LocalMachineSpec {
 
 export interface LocalMachineArgs {
     readonly spec: LocalMachineSpec;
-    /** `address:port:port` of what the computer itself reaches, or nothing. */
+    /** `address:port:port` of each port that the computer itself reaches, with spaces between them. */
     readonly publish: string;
+    /** How its sshd is reached, as far as that is not at its address. */
+    readonly way: Partial<Pick<Connection, "host" | "port" | "proxy">>;
     readonly login: PrivateKey;
     readonly clusterName: string;
     /** What the container waits for. */
-    readonly dependsOn: readonly pulumi.Resource[];
+    readonly dependsOn: pulumi.Input<pulumi.Resource[]>;
 }
 
 /** A container with systemd and sshd. */
@@ -60,7 +62,7 @@ export class LocalMachine extends pulumi.ComponentResource {
                 },
                 triggers: [spec.address, publish, ...Object.entries(changes(spec)).map((entry) => entry.join(" "))],
             },
-            { parent: this, dependsOn: [...args.dependsOn] },
+            { parent: this, dependsOn: args.dependsOn },
         );
         this.machine = {
             name: spec.name,
@@ -72,6 +74,7 @@ export class LocalMachine extends pulumi.ComponentResource {
                 privateKey: args.login.privateKeyOpenssh,
                 hostKey: hostKey.publicKeyOpenssh.apply((key) => key.trim()),
                 dialErrorLimit: 20,
+                ...args.way,
             },
             address: pulumi.output(spec.address),
             identity: container.stdout,

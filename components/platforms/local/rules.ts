@@ -4,7 +4,7 @@ import { apiServerPort } from "../../../base/ports";
 import { parseSubnet } from "../../../base/subnet";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 import { poolsOf } from "../../../config/pools";
-import { endpointParts, endpointRules } from "../../../config/rules/addresses";
+import { endpointParts, endpointRules, portRules } from "../../../config/rules/addresses";
 import { cidrProblem, overlapping, subnetsAround } from "../../../config/rules/network";
 import { localAddress, localPoolLimit, localWorkerLimit } from "./addresses";
 
@@ -13,9 +13,27 @@ const subnetExample = "172.30.0.0/24";
 /** What platform local needs to know. */
 export function localRules(config: ClusterConfig): string[] {
     const problem = cidrProblem(config.localSubnet, subnetExample);
-    return problem === undefined
-        ? [...sizeRules(config), ...overlapRules(config), ...balancerRules(config)]
-        : [`localSubnet: ${problem}`];
+    const ofSubnet =
+        problem === undefined
+            ? [...sizeRules(config), ...overlapRules(config), ...balancerRules(config)]
+            : [`localSubnet: ${problem}`];
+    return [...ofSubnet, ...pairRules(config), ...sshPortRules(config)];
+}
+
+function pairRules({ localLoadBalancers: count, localSshPort }: ClusterConfig): string[] {
+    if (count !== 1 && count !== 2) {
+        return [`localLoadBalancers: ${count} is not possible; use 1 or 2`];
+    }
+    return count === 2 && localSshPort !== undefined
+        ? [`localLoadBalancers: 2 do not help with localSshPort, which leads everything over ${loadBalancer}; use 1`]
+        : [];
+}
+
+function sshPortRules({ localSshPort: port, localApiPort }: ClusterConfig): string[] {
+    if (port === localApiPort) {
+        return [`localSshPort: ${port} is the localApiPort too; choose another one`];
+    }
+    return port === undefined ? [] : portRules("localSshPort", port);
 }
 
 function sizeRules(config: ClusterConfig): string[] {

@@ -9,8 +9,9 @@ const limitMilliseconds = 2000;
 export class ApiClient {
     private readonly access: Access;
 
-    constructor(kubeconfigFile: string) {
-        this.access = accessOf(readFileSync(kubeconfigFile, "utf8"));
+    constructor(kubeconfigFile: string, server?: string) {
+        const access = accessOf(readFileSync(kubeconfigFile, "utf8"));
+        this.access = { ...access, server: server ?? access.server };
     }
 
     get(path: string, server = this.access.server): Promise<string> {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { keepalivedConfig, type KeepalivedConfigArgs } from "../../../../components/platforms/hosts/keepalivedConfig";
+import { keepalivedConfig, type KeepalivedConfigArgs } from "../../../components/platforms/keepalivedConfig";
 
 const args = {
     virtualAddress: "10.0.0.10",

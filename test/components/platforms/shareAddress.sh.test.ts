@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { keepalivedConfig } from "../../../../components/platforms/hosts/keepalivedConfig";
-import { type FakeNode, fakeNode, type Run } from "../../../support/fakeNode";
-import { programScript } from "../../../support/programScripts";
+import { keepalivedConfig } from "../../../components/platforms/keepalivedConfig";
+import { type FakeNode, fakeNode, type Run } from "../../support/fakeNode";
+import { programScript } from "../../support/programScripts";
 
 const shareAddress = programScript("share-address");
 const file = "/etc/keepalived/keepalived.conf";
@@ -44,7 +44,9 @@ describe("share-address.sh", () => {
             `[[ $line != *install* ]] || install -m 0755 /dev/null '${node.path("../bin/keepalived")}'`,
         );
 
-        assert.equal(shared([]).status, 0);
+        const run = shared([]);
+
+        assert.equal(run.status, 0, run.stderr);
         assert.deepEqual(node.calls("apt-get"), [
             "apt-get --quiet update",
             "apt-get -o DPkg::Lock::Timeout=300 install --yes --quiet keepalived",

@@ -1,14 +1,14 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { apiServerPort, haproxyHealthPath, haproxyStatisticsPort } from "../../../base/ports";
-import { LocalScript } from "../../machine/localScript";
-import { loginValues } from "../../machine/login";
-import { overSsh } from "../../machine/overSsh";
-import { type Machine, resourceNameOf } from "../../machine/machine";
-import { Script } from "../../machine/script";
+import { apiServerPort, haproxyHealthPath, haproxyStatisticsPort } from "../../base/ports";
+import { LocalScript } from "../machine/localScript";
+import { loginValues } from "../machine/login";
+import { overSsh } from "../machine/overSsh";
+import { type Machine, resourceNameOf } from "../machine/machine";
+import { Script } from "../machine/script";
 import { keepalivedConfig } from "./keepalivedConfig";
 
-const shareAddress = new Script("components/platforms/hosts/share-address.sh", "keepalived.sh");
+const shareAddress = new Script("components/platforms/share-address.sh", "keepalived.sh");
 
 export interface VirtualAddressArgs {
     /** IPv4. */

@@ -1,0 +1,69 @@
+import assert from "node:assert/strict";
+import { changeEffects } from "../../../../changes/changeEffects";
+import { type ClusterFacts, facts } from "../../../../changes/clusterFacts";
+import { neverRestored } from "../../../../changes/restores";
+import { refusals } from "../../../../changes/updateRules";
+import { configOf, problemsOf } from "../../../support/configOf";
+import { mockCluster } from "../../../support/mockCluster";
+
+const pair = { localLoadBalancers: 2 };
+const overPort = { localSshPort: 16022 };
+
+describe("load balancers of platform local", () => {
+    for (const [given, expected] of [
+        [pair, /^$/],
+        [overPort, /^$/],
+        [{ ...pair, replace: ["load-balancer-2"] }, /^$/],
+        [{ replace: ["load-balancer-2"] }, /^replace: /],
+        [{ localLoadBalancers: 3 }, /^localLoadBalancers: 3 is not possible; use 1 or 2$/],
+        [{ ...pair, ...overPort }, /^localLoadBalancers: 2 do not help with localSshPort/],
+        [{ localSshPort: 16443 }, /^localSshPort: 16443 is the localApiPort too/],
+        [{ localSshPort: 70000 }, /^localSshPort: 70000 /],
+    ] as const) {
+        it(`are checked: ${JSON.stringify(given)}`, () => {
+            assert.match(problemsOf(given).join("\n"), expected);
+        });
+    }
+
+    for (const [title, before, after, expected] of [
+        ["may become two", {}, pair, /^$/],
+        ["do not become two while a node leaves", {}, { ...pair, workerNodes: 1 }, /^localLoadBalancers: .*worker-2/],
+        ["do not become one again", pair, {}, /^localLoadBalancers: 2 cannot become 1/],
+        ["keep the way to the machines", {}, overPort, /^localSshPort: none cannot become 16022/],
+    ] as const) {
+        it(title, () => {
+            assert.match(refusals(factsOf(before), factsOf(after)).join("\n"), expected);
+        });
+    }
+
+    it("tell that the second one takes the address", () => {
+        assert.match(changeEffects(factsOf({}), factsOf(pair)).join("\n"), /load-balancer-2: it takes the address/);
+    });
+
+    it("come so that the second one serves before the first one is made", async () => {
+        const engine = await mockCluster(pair);
+
+        const all = await engine.resources();
+        const first = all.find(({ name, type }) => name === "machines-load-balancer" && type.endsWith(":Command"));
+        for (const step of ["dev-load-balancer-2-haproxy", "load-balancer-2-address"]) {
+            assert.ok(first?.options.dependsOn.includes((await engine.resource(step)).urn), step);
+        }
+    });
+
+    it("are the way to all other machines with localSshPort", async () => {
+        const engine = await mockCluster(overPort);
+
+        const { connection } = (await engine.resource("worker-1-prepare")).inputs;
+        const { host, proxy } = connection as { host: string; proxy: { host: string; port: number } };
+        assert.deepEqual([host, proxy.host, proxy.port], ["172.30.0.101", "127.0.0.1", 16022]);
+    });
+});
+
+function factsOf(given: Record<string, unknown>): ClusterFacts {
+    return facts(configOf(given), "172.30.0.5:6443", {
+        renewals: {},
+        generations: {},
+        restore: neverRestored,
+        hosts: {},
+    });
+}
