@@ -1,7 +1,10 @@
+import assert from "node:assert/strict";
 import { get } from "node:http";
 import { uptime } from "node:os";
 import { type Call, type Calls, sumOf } from "../../support/calls";
+import { lengthOf } from "../../support/spans";
 import type { LocalCluster } from "./cluster";
+import { pause, waitFor } from "./command";
 
 /** What applications in the cluster do all the time. */
 export const uses = ["dns", "service", "nodePort"] as const;
@@ -57,16 +60,34 @@ export class Workload {
         this.timer = setInterval(() => this.fromOutside.push(call(url)), 1000 / callsPerSecond).unref();
     }
 
-    /** Starts it; `entrance` is the node whose port is called from outside. */
-    static async start(cluster: LocalCluster, entrance: string): Promise<Workload> {
+    /** Starts it on these nodes; the port of the last one is called from outside. */
+    static async start(cluster: LocalCluster, nodes: readonly string[]): Promise<Workload> {
+        const entrance = nodes.at(-1) ?? "";
         await cluster.kubectl(["apply", "--filename", "-"], service());
-        await cluster.kubectl(["apply", "--filename", "-"], pods(await cluster.imageWithShell()));
+        await cluster.kubectl(["apply", "--filename", "-"], pods(await cluster.imageWithShell(), nodes));
         await cluster.kubectl(["rollout", "status", `daemonset/${name}`, "--timeout", "120s"]);
         const portPath = "jsonpath={.spec.ports[0].nodePort}";
         const nodePort = await cluster.kubectl(["get", "service", name, "--output", portPath]);
         const addressPath = 'jsonpath={.status.addresses[?(@.type=="InternalIP")].address}';
         const address = await cluster.kubectl(["get", "node", entrance, "--output", addressPath]);
-        return new Workload(cluster, `http://${address}:${nodePort}`);
+        const url = `http://${address}:${nodePort}`;
+        await waitFor("the Service to answer", 60, async () => ((await call(url)).isAnswered ? true : undefined));
+        // Calls that began before it did have ended then.
+        await pause(2000 * limitSeconds);
+        return new Workload(cluster, url);
+    }
+
+    /** Waits until Kubernetes has taken the pod of a node out of the Service, and gives that time. */
+    leaves(node: string): Promise<number> {
+        const slices = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices";
+        return waitFor(`the Service to leave ${node}`, 120, async () => {
+            const text = await this.cluster.api.get(`${slices}?labelSelector=kubernetes.io/service-name=${name}`);
+            const { items } = JSON.parse(text) as {
+                items: { endpoints: { nodeName: string; conditions: { ready: boolean } }[] }[];
+            };
+            const ready = items.flatMap(({ endpoints }) => endpoints).filter(({ conditions }) => conditions.ready);
+            return ready.some(({ nodeName }) => nodeName === node) ? undefined : now();
+        });
     }
 
     /** What became of the calls from these nodes since it was started, and of those from outside. */
@@ -92,6 +113,25 @@ export class Workload {
         const pod = await this.cluster.kubectl(["get", "pods", "--selector", `app=${name}`, "--output", path]);
         return this.cluster.kubectl(["logs", pod]);
     }
+}
+
+/** Does something beside a workload on these nodes; reports its calls, and gives the number of those that failed. */
+export async function underWorkload(
+    cluster: LocalCluster,
+    nodes: readonly string[],
+    work: () => Promise<unknown>,
+): Promise<number> {
+    const workload = await Workload.start(cluster, nodes);
+    await work();
+    const calls = await workload.stop(nodes);
+    for (const use of uses) {
+        const { all, failed, longestGap } = calls[use];
+        assert.ok(all > 0, `no call of the kind ${use} was made`);
+        console.log(
+            `      ${use}: ${failed} of ${all} failed, longest gap ${(lengthOf(longestGap) / 1000).toFixed(1)} s`,
+        );
+    }
+    return uses.reduce((sum, use) => sum + calls[use].failed, 0);
 }
 
 function callsOf(lines: readonly string[], use: Use): Call[] {
@@ -124,7 +164,7 @@ function service(): unknown {
     return { apiVersion: "v1", kind: "Service", metadata: { name }, spec };
 }
 
-function pods(image: string): unknown {
+function pods(image: string, nodes: readonly string[]): unknown {
     const metadata = { name, labels: { app: name } };
     const container = {
         name,
@@ -133,7 +173,16 @@ function pods(image: string): unknown {
         env: [{ name: "NODE", valueFrom: { fieldRef: { fieldPath: "spec.nodeName" } } }],
         readinessProbe: { httpGet: { port }, periodSeconds: 1 },
     };
-    const spec = { tolerations: [{ operator: "Exists" }], terminationGracePeriodSeconds: 0, containers: [container] };
+    const nodeSelectorTerms = [
+        { matchExpressions: [{ key: "kubernetes.io/hostname", operator: "In", values: nodes }] },
+    ];
+    const affinity = { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } };
+    const spec = {
+        affinity,
+        tolerations: [{ operator: "Exists" }],
+        terminationGracePeriodSeconds: 0,
+        containers: [container],
+    };
     return {
         apiVersion: "apps/v1",
         kind: "DaemonSet",

@@ -1,63 +1,127 @@
 import assert from "node:assert/strict";
 import { lengthOf } from "../../../support/spans";
+import type { LocalCluster } from "../../support/cluster";
+import { controlPlanes, localCluster } from "../../support/clusters";
 import { pause, run, waitFor } from "../../support/command";
-import { cluster } from "../../support/dayTwoCluster";
+import { Ledger } from "../../support/ledger";
+import { holderOfAddress } from "../../support/loadBalancers";
+import { statusOf } from "../../support/status";
 import { answeredWithin, Traffic } from "../../support/traffic";
 import { now, type Use, uses, Workload } from "../../support/workload";
 
 /** The API is behind a load balancer that asks each server once a second. */
 const longestGapSeconds = 5;
-/**
- * Kubernetes finds a node dead when it has heard nothing for 50 s, and looks every 5 s; where the machine had the leader of the
- * controller managers, another one leads after 15 s. Until then Services still send connections to pods on the dead machine.
- */
-const knownAfterSeconds = 50 + 5 + 15 + 5;
-const deadSeconds = 90;
+/** kube-proxy writes its rules once a second at most, and a call takes a second to fail. */
+const afterKnownSeconds = 2 + 1 + 1;
 const kills = Number(process.env["E2E_KILLS"] ?? "1");
-const nodes = ["control-plane-1", "control-plane-2", "control-plane-3", "worker-1", "worker-2"];
+const columns = ["api", ...uses] as const;
+
+interface Loss {
+    readonly all: number;
+    readonly failed: number;
+    readonly gapSeconds: number;
+}
+
+/** What one kill cost. */
+interface Kill extends Record<"api" | Use, Loss> {
+    /** When no Service led to the machine any more; 0 for one that is no node. */
+    readonly knownSeconds: number;
+    /** When the last call in the cluster failed. */
+    readonly missedSeconds: number;
+}
 
 describe("a machine that dies", () => {
-    before(async () => {
-        await cluster.isStarted();
-        console.log(`      | Machine | API | ${uses.join(" | ")} |`);
+    const rows = [`Dies | Kills | ${columns.join(" | ")} | Kubernetes knows after | Calls fail beyond that`];
+    const stacked = localCluster("e2e-dead", 216, { controlPlaneNodes: 3, workerNodes: 2, localLoadBalancers: 2 });
+    const external = localCluster("e2e-dead-etcd", 217, { etcd: "external", controlPlaneNodes: 1, workerNodes: 2 });
+
+    after(() => {
+        console.log(rows.map((row) => `      | ${row} |`).join("\n"));
     });
 
-    for (const machine of ["control-plane-1", "control-plane-2", "control-plane-3", "worker-1"]) {
-        for (let kill = 1; kill <= kills; kill++) {
-            it(`is missed by nobody once Kubernetes knows: ${machine}, ${kill} of ${kills}`, async () => {
-                await eachNodeHasDns();
-                const workload = await Workload.start(cluster, "worker-2");
-                const traffic = await Traffic.start(cluster.api);
-                await pause(2000);
-                await run("docker", ["kill", cluster.container(machine)]);
-                const killed = now();
-                await pause(deadSeconds * 1000);
-                const answers = await traffic.stop();
-                const calls = await workload.stop(nodes.filter((node) => node !== machine));
-                await run("docker", ["start", cluster.container(machine)]);
-                await waitFor(`${machine} to be Ready`, 300, async () =>
-                    (await cluster.readyNodes()).includes(machine) ? true : undefined,
-                );
+    describe("with stacked etcd", () => {
+        after(() => stacked.stop());
 
-                const missedFor = (use: Use): number => Math.max(0, (calls[use].lastFailure ?? 0) - killed) / 1000;
-                const cells = uses.map((use) => {
-                    const { all, failed, longestGap } = calls[use];
-                    const gap = (lengthOf(longestGap) / 1000).toFixed(1);
-                    return `${failed} of ${all} in ${missedFor(use).toFixed(0)} s, longest gap ${gap} s`;
+        isSurvived("the load balancer with the address", stacked, () => holderOfAddress(stacked));
+        isSurvived("each control plane in turn", stacked, (kill) => controlPlanes[kill % 3] ?? "");
+        isSurvived("a worker", stacked, () => "worker-1");
+    });
+
+    describe("with external etcd", () => {
+        after(() => external.stop());
+
+        isSurvived("each member of external etcd in turn", external, (kill) => `etcd-${(kill % 3) + 1}`);
+    });
+
+    function isSurvived(kind: string, cluster: LocalCluster, choose: (kill: number) => string | Promise<string>): void {
+        describe(kind, () => {
+            const all: Kill[] = [];
+            before(() => cluster.isStarted());
+            after(() => rows.push(`${kind} | ${rowOf(all)}`));
+
+            for (let kill = 0; kill < kills; kill++) {
+                it(`is missed by nobody once Kubernetes knows, ${kill + 1} of ${kills}`, async () => {
+                    const cost = await costOfKill(cluster, await choose(kill));
+                    all.push(cost);
+
+                    assert.ok(cost.api.gapSeconds < longestGapSeconds, rowOf([cost]));
+                    assert.equal(cost.dns.failed, 0);
+                    assert.ok(cost.missedSeconds < cost.knownSeconds + afterKnownSeconds, rowOf([cost]));
                 });
-                console.log(`      | ${machine} | ${answers.writes.longestGapSeconds} s | ${cells.join(" | ")} |`);
-                answeredWithin(longestGapSeconds, answers);
-                assert.equal(calls.dns.failed, 0);
-                for (const use of uses) {
-                    assert.ok(missedFor(use) < knownAfterSeconds, `${use}: calls fail for ${missedFor(use)} s`);
-                }
-            });
-        }
+            }
+        });
     }
 });
 
-/** Waits for the CoreDNS of a machine that was dead before: until then its node asks all others, the next dead one too. */
-async function eachNodeHasDns(): Promise<void> {
-    const daemonSet = ["--namespace", "kube-system", "daemonset/node-dns"];
-    await cluster.kubectl(["rollout", "status", ...daemonSet, "--timeout", "120s"]);
+/** Kills a machine under traffic, and starts it again. */
+async function costOfKill(cluster: LocalCluster, machine: string): Promise<Kill> {
+    const nodes = await cluster.readyNodes();
+    const workload = await Workload.start(cluster, nodes);
+    const [traffic, ledger] = await Promise.all([Traffic.start(cluster.api), Ledger.start(cluster.api)]);
+    await pause(2000);
+    await run("docker", ["kill", cluster.container(machine)]);
+    const killed = now();
+    const known = nodes.includes(machine) ? await workload.leaves(machine) : killed;
+    // Longer than all limits; a client of etcd takes longest to give a member up.
+    await pause(machine.startsWith("etcd") ? 45_000 : 8000);
+    const { reads, writes } = await traffic.stop();
+    console.log(`      ${machine}: ${answeredWithin(Infinity, { reads, writes })}`);
+    const calls = await workload.stop(nodes.filter((node) => node !== machine));
+    await startAgain(cluster, machine);
+    await ledger.stop();
+
+    const lossOf = (use: Use): Loss => ({ ...calls[use], gapSeconds: lengthOf(calls[use].longestGap) / 1000 });
+    return {
+        api: {
+            all: reads.calls + writes.calls,
+            failed: reads.failed + writes.failed,
+            gapSeconds: Math.max(reads.longestGapSeconds, writes.longestGapSeconds),
+        },
+        dns: lossOf("dns"),
+        service: lossOf("service"),
+        nodePort: lossOf("nodePort"),
+        knownSeconds: (known - killed) / 1000,
+        missedSeconds: (Math.max(killed, ...uses.map((use) => calls[use].lastFailure ?? 0)) - killed) / 1000,
+    };
+}
+
+/** Waits for its CoreDNS too: until then its node asks all others, the next dead one among them. */
+async function startAgain(cluster: LocalCluster, machine: string): Promise<void> {
+    await run("docker", ["start", cluster.container(machine)]);
+    await waitFor("a healthy cluster", 300, async () => {
+        await pause(4000);
+        return (await statusOf(cluster)).exitCode === 0 ? true : undefined;
+    });
+    await cluster.kubectl(["rollout", "status", "--namespace=kube-system", "daemonset/node-dns", "--timeout=120s"]);
+}
+
+/** Failed of all calls, and the worst of each time. */
+function rowOf(all: readonly Kill[]): string {
+    const worst = (seconds: (kill: Kill) => number): string => `${Math.max(0, ...all.map(seconds)).toFixed(1)} s`;
+    const cells = columns.map((column) => {
+        const sum = (field: "all" | "failed"): number => all.reduce((total, kill) => total + kill[column][field], 0);
+        return `${sum("failed")} of ${sum("all")}, ${worst((kill) => kill[column].gapSeconds)}`;
+    });
+    const beyond = worst(({ missedSeconds, knownSeconds }) => missedSeconds - knownSeconds);
+    return [all.length, ...cells, worst(({ knownSeconds }) => knownSeconds), beyond].join(" | ");
 }
