@@ -1,10 +1,11 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { cpus, totalmem } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { ApiClient } from "../e2e/support/apiClient";
 import { Traffic } from "../e2e/support/traffic";
 import { type Command, Copy, show } from "./commands";
+import { secondsOfPhases, type TimedEvent } from "./phases";
 
 /** Seconds that each command took. */
 interface Results {
@@ -24,6 +25,8 @@ interface Change {
     readonly calls: number;
     readonly failed: number;
     readonly longestGapSeconds: number;
+    /** Where its seconds went. */
+    readonly phases: readonly (readonly [string, number])[];
 }
 
 const bench = __dirname;
@@ -88,11 +91,14 @@ async function change(what: string, settings: Readonly<Record<string, unknown>>)
     ]);
     copy.configure(settings);
     const traffic = await Traffic.start(new ApiClient(kubeconfig));
-    const seconds = await copy.timed(what, copy.up);
+    const log = join(folder, "events");
+    const seconds = await copy.timed(what, ["env", "PULUMI_DEBUG_COMMANDS=true", ...copy.up, "--event-log", log]);
     const { reads, writes } = await traffic.stop();
+    const events = readFileSync(log, "utf8").trim().split("\n");
     return {
         what,
         seconds,
+        phases: secondsOfPhases(events.map((line) => JSON.parse(line) as TimedEvent)),
         calls: reads.calls + writes.calls,
         failed: reads.failed + writes.failed,
         longestGapSeconds: Math.max(reads.longestGapSeconds, writes.longestGapSeconds),
@@ -125,6 +131,9 @@ function report(results: Results): void {
     console.log("\n| change | time | calls failed | longest time without an answer |\n|---|---|---|---|");
     for (const { what, seconds, calls, failed, longestGapSeconds } of results.changes) {
         console.log(`| ${what} | ${show(seconds)} | ${failed} of ${calls} | ${show(longestGapSeconds)} |`);
+    }
+    for (const { what, phases } of results.changes) {
+        console.log(`\n${what}:\n${phases.map(([phase, seconds]) => `- ${seconds} s ${phase}`).join("\n")}`);
     }
     console.log(`\n\`pulumi up\` takes ${ratio.toFixed(2)} × the time of the plain script.`);
 
