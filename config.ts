@@ -114,11 +114,12 @@ export function parseConfig(
     const readable = open.map(
         (key) => `${key}: everybody can read it there; npm run pulumi -- config set --secret ${key} < FILE`,
     );
+    const platformRules = unread.includes("platform") ? [] : [platform.rules];
     throwAll(subject, [
         ...problems,
         ...readable,
-        ...misread(typed.file, typed.project, config),
-        ...[...rules, platform.rules].flatMap((rule) => saidBy(rule, config, platform, unread)),
+        ...misread(typed.file, typed.project, given),
+        ...[...rules, ...platformRules].flatMap((rule) => saidBy(rule, config, platform, unread)),
     ]);
     return deepFreeze(config);
 }

@@ -1,39 +1,65 @@
-import { isMap, isScalar, isSeq, parse, parseDocument } from "yaml";
+import { isMap, isScalar, isSeq, parseDocument, type Scalar } from "yaml";
+import { takesNumber } from "./rules/extraArgs";
 
 /**
- * What YAML reads as another number than people type, by the text of the stack's file: 012 becomes 10, and in a text 1.10
- * becomes 1.1. The engine hands over the number alone.
+ * What YAML reads as another number than people type, by the text of the stack's file and the values that were read: 012
+ * becomes 10, and in a text 1.10 becomes 1.1. The engine hands over the number alone.
  */
-export function misread(file: string, project: string, config: object): string[] {
+export function misread(file: string, project: string, given: object): string[] {
     const { contents } = parseDocument(file);
     const typed = isMap(contents) ? contents.get("config") : undefined;
-    const own = isMap(typed) ? typed.items.filter(({ key }) => String(key).startsWith(`${project}:`)) : [];
-    return own.flatMap(({ key, value }) => {
-        const name = String(key).slice(project.length + 1);
-        return problemsOf(name, value, fieldOf(config, name));
+    return (isMap(typed) ? typed.items : []).flatMap(({ key, value }) => {
+        const name = ownName(String(key), project);
+        return name !== undefined && name in given ? problemsOf([name], value, fieldOf(given, name)) : [];
     });
 }
 
-function problemsOf(path: string, node: unknown, value: unknown): string[] {
+/** A key of a stack's file without the project, which it need not have in front; nothing for a key of a provider. */
+export function ownName(key: string, project: string): string | undefined {
+    const [, namespace = project, name] = /^(?:([^:]+):(?:config:)?)?([^:]+)$/.exec(key) ?? [];
+    return namespace === project ? name : undefined;
+}
+
+/** The number that the engine makes of a value, as Go's YAML does: a whole one of 64 bits, or a rounded one. */
+export function numberOf({ type, tag, source = "" }: Scalar): bigint | number | undefined {
+    if (type !== "PLAIN" || tag !== undefined || source.startsWith("_")) {
+        return undefined;
+    }
+    const plain = source.replaceAll("_", "");
+    const [, sign, digits] = /^([+-]?)(0x[\da-f]+|0o?[0-7]+|0b[01]+|[1-9]\d*)$/i.exec(plain) ?? [];
+    if (digits !== undefined) {
+        const whole = BigInt(digits.replace(/^0(?=\d)/, "0o")) * (sign === "-" ? -1n : 1n);
+        if (whole >= -(2n ** 63n) && whole < 2n ** 64n) {
+            return whole;
+        }
+    }
+    const isDecimal = /^[+-]?(\.\d+|\d+(\.\d*)?)(e[+-]?\d+)?$/i.test(plain);
+    return isDecimal && Number.isFinite(Number(plain)) ? Number(plain) : undefined;
+}
+
+function problemsOf(path: readonly string[], node: unknown, value: unknown): string[] {
+    const [key = "", flag = ""] = path;
     if (isMap(node)) {
+        // An entry of kubeadm's list of flags.
+        if (path.length === 1 && key.endsWith("ExtraArgs") && node.has("name")) {
+            return problemsOf([key, String(node.get("name"))], node.get("value", true), undefined);
+        }
         return node.items.flatMap((item) =>
-            problemsOf(`${path}: ${String(item.key)}`, item.value, fieldOf(value, String(item.key))),
+            problemsOf([...path, String(item.key)], item.value, fieldOf(value, String(item.key))),
         );
     }
     if (isSeq(node)) {
         return node.items.flatMap((item, index) => problemsOf(path, item, fieldOf(value, String(index))));
     }
-    if (!isScalar(node) || node.type !== "PLAIN" || node.source === undefined) {
+    if (!isScalar(node)) {
         return [];
     }
-    const { source } = node;
-    // The engine reads the older YAML.
-    const read: unknown = parse(source, { version: "1.1" });
-    const isSameNumber = Number(source.replaceAll("_", "")) === read;
-    const isNumber = typeof value === "number" || /ExtraArgs:/.test(path);
-    return typeof read !== "number" || String(value) !== String(read) || source === value || (isNumber && isSameNumber)
+    const { source = "" } = node;
+    const read = String(numberOf(node) ?? source);
+    const isNumber = typeof value === "number" || takesNumber(key, flag);
+    return read === source || (isNumber && Number(source.replaceAll("_", "")) === Number(read))
         ? []
-        : [`${path}: YAML reads ${source} as ${read}; write "${source}" in quotes, or ${read}`];
+        : [`${path.join(": ")}: YAML reads ${source} as ${read}; write "${source}" in quotes, or ${read}`];
 }
 
 function fieldOf(value: unknown, name: string): unknown {

@@ -72,6 +72,12 @@ export function extraArgsRules(config: ClusterConfig): string[] {
     );
 }
 
+/** Whether a key has flags, and its component reads this one as a number. */
+export function takesNumber(key: string, flag: string): boolean {
+    const kind = new Map(Object.entries(components)).get(key)?.flags.get(flag);
+    return kind !== undefined && kind in numbers;
+}
+
 /** What is wrong with a flag, after its name. */
 function flagProblem(key: ExtraArgsKey, flag: string, value: ExtraArgs[string], version: string): string | undefined {
     const minor = parseVersion(version)?.minor ?? 0;

@@ -1,9 +1,10 @@
 import { RunError } from "@pulumi/pulumi";
-import { parse } from "yaml";
+import { parseDocument, visit } from "yaml";
 import { parseConfig } from "../../config";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { namesWith } from "../../config/key";
 import { keys } from "../../config/keys";
+import { numberOf, ownName } from "../../config/misread";
 import { isGiven } from "../../config/readKeys";
 import { messageOf } from "../../config/values/readers";
 
@@ -18,7 +19,7 @@ export interface StackFile {
 export function readStackFile(stack: string, text: string): StackFile {
     let file: unknown;
     try {
-        file = parse(text);
+        file = parseAsEngine(text);
     } catch (error) {
         return { problems: [`Pulumi.${stack}.yaml: ${messageOf(error).split("\n")[0] ?? ""}`] };
     }
@@ -28,7 +29,7 @@ export function readStackFile(stack: string, text: string): StackFile {
         return { problems: [] };
     }
     const own = Object.entries(isMap(config) ? config : {}).flatMap(([key, value]): [string, unknown][] => {
-        const [, name] = /^(?:pulumi-kubeadm:)?(?:config:)?([^:]+)$/.exec(key) ?? [];
+        const name = ownName(key, "pulumi-kubeadm");
         return name === undefined ? [] : [[name, value]];
     });
     const texts = Object.fromEntries(own.map(([name, value]) => [name, textOf(value)]));
@@ -44,6 +45,24 @@ export function readStackFile(stack: string, text: string): StackFile {
         // What is encrypted is read by the engine alone.
         return { problems: problems.filter((problem) => !encrypted.some((name) => problem.startsWith(`${name}:`))) };
     }
+}
+
+/** YAML with the engine's numbers; one that JavaScript would round is its digits. */
+function parseAsEngine(text: string): unknown {
+    const document = parseDocument(text);
+    const [error] = document.errors;
+    if (error !== undefined) {
+        throw error;
+    }
+    visit(document, {
+        Scalar: (_, node) => {
+            const read = numberOf(node);
+            if (read !== undefined) {
+                node.value = String(Number(read)) === String(read) ? Number(read) : String(read);
+            }
+        },
+    });
+    return document.toJS();
 }
 
 function textOf(value: unknown): string {

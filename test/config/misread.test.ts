@@ -7,6 +7,7 @@ const config = {
     workerNodes: 8,
     workerLabels: { rack: "10", release: "1.1", asset: "5349", id: "31", zone: "3", quoted: "012" },
     apiServerExtraArgs: { "audit-log-maxage": "24", "max-requests-inflight": "800", v: "3" },
+    workerTaints: ["rack=10:NoSchedule"],
     kubelet: { kubeAPIQPS: 1.5 },
 };
 
@@ -33,6 +34,52 @@ config:
             'workerLabels: id: YAML reads 0x1F as 31; write "0x1F" in quotes, or 31',
             'apiServerExtraArgs: audit-log-maxage: YAML reads 030 as 24; write "030" in quotes, or 24',
         ]);
+    });
+
+    // What is read was seen with the engine 3.259.0.
+    for (const [typed, read] of Object.entries({
+        "0123456789": "123456789",
+        "123456789012345678901": "123456789012345680000",
+        "0269428312345678901": "269428312345678900",
+        "1234e56": "1.234e+59",
+        "1e3": "1000",
+        "1_000": "1000",
+        "1.10": "1.1",
+        "+5": "5",
+        "0o17": "15",
+        "0X1F": "31",
+        "0b11": "3",
+    })) {
+        it(`are refused in a flag that takes a text: ${typed}`, () => {
+            const file = `config: { project:apiServerExtraArgs: { oidc-client-id: ${typed} } }`;
+
+            assert.deepEqual(misread(file, "project", { apiServerExtraArgs: { "oidc-client-id": read } }), [
+                `apiServerExtraArgs: oidc-client-id: YAML reads ${typed} as ${read}; write "${typed}" in quotes, or ${read}`,
+            ]);
+        });
+    }
+
+    for (const { line, path } of [
+        { line: "workerLabels: { rack: 012 }", path: "workerLabels: rack" },
+        { line: "project:config:workerLabels: { rack: 012 }", path: "workerLabels: rack" },
+        { line: "project:workerTaints: [{ key: rack, value: 012, effect: NoSchedule }]", path: "workerTaints: value" },
+        {
+            line: "project:apiServerExtraArgs: [{ name: v, value: 3.0 }, { name: audit-log-maxage, value: 012 }]",
+            path: "apiServerExtraArgs: audit-log-maxage",
+        },
+    ]) {
+        it(`are refused in each form of a key: ${line}`, () => {
+            assert.deepEqual(misread(`config:\n  ${line}`, "project", config), [
+                `${path}: YAML reads 012 as 10; write "012" in quotes, or 10`,
+            ]);
+        });
+    }
+
+    it("are taken where the engine hands over what was typed", () => {
+        const file =
+            "config: { workerLabels: { a: 269428312345678901, b: 1:30, c: -1, d: 0, e: 1.2.3, f: !!str 012 } }";
+
+        assert.deepEqual(misread(file, "project", config), []);
     });
 
     it("are none where there is no file", () => {

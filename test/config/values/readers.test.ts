@@ -82,6 +82,19 @@ describe("values", () => {
             ],
         },
         {
+            title: "a plugin that must stay is behind a space",
+            given: { apiServerExtraArgs: { "disable-admission-plugins": "DefaultStorageClass, ServiceAccount" } },
+            expected: [
+                "apiServerExtraArgs: disable-admission-plugins: ServiceAccount must stay: nodes and pods would have " +
+                    "no bounds, or no tokens; take it off the list",
+            ],
+        },
+        {
+            title: "the platform is unknown, which no rule takes for the default one",
+            given: { platform: "metal", controlPlaneEndpoint: "api.example.com:443" },
+            expected: ['platform: "metal" is not known; use local or hosts or aws'],
+        },
+        {
             title: "a plugin is gone",
             given: { apiServerExtraArgs: { "enable-admission-plugins": "NodeRestriction,PodSecurityPolicy" } },
             expected: [

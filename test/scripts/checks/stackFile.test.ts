@@ -22,6 +22,25 @@ describe("the file of a stack, read without the engine", () => {
         ]);
     });
 
+    it("keeps all digits of an id, as the engine does", () => {
+        const { problems, config } = readStackFile("dev", own(["workerLabels: { id: 269428312345678901 }"]));
+
+        assert.deepEqual(problems, []);
+        assert.deepEqual(config?.workerLabels, { id: "269428312345678901" });
+    });
+
+    it("names a number that the engine would read as another one", () => {
+        assert.deepEqual(readStackFile("dev", own(["workerLabels: { rack: 012 }"])).problems, [
+            'workerLabels: rack: YAML reads 012 as 10; write "012" in quotes, or 10',
+        ]);
+    });
+
+    it("has the defaults for keys that are left empty", () => {
+        const empty = own(["workerNodes:", "certSANs:", "workerLabels:"]);
+
+        assert.deepEqual(readStackFile("dev", empty), readStackFile("dev", "config: {}"));
+    });
+
     it("names the line that is not YAML", () => {
         const [problem = "", ...others] = readStackFile("dev", 'config:\n  a: "b').problems;
 
