@@ -280,9 +280,25 @@ refuse() {
   exit 1
 }
 
-# The value of a key of the stack's configuration, or the default.
+# The value of a key of the stack's configuration, or the default. Without the project in front, a key differs from a field of
+# another one by its indentation alone.
 configured() {
-  sed --quiet --regexp-extended "s/^ +[\"']?pulumi-kubeadm:$1[\"']?: *[\"']?([^\"' ]*)[\"']?.*/\1/p" "$project/Pulumi.$STACK.yaml" | grep . || echo "$2"
+  local file=$project/Pulumi.$STACK.yaml quote="[\"']?" indent value
+  indent=$(sed --quiet --regexp-extended '/^[^ #]*config:/,$ { /^( +)[^[:space:]#].*/ { s//\1/p; q } }' "$file") || true
+  value=$(sed --quiet --regexp-extended \
+    "s/^( +${quote}pulumi-kubeadm:|$indent$quote)$1$quote: *$quote *([^\"'[:space:]#]*).*/\2/p" "$file") || true
+  [[ $1 != platform ]] || value=${value,,}
+  echo "${value:-$2}"
+}
+
+# Says what online_or_offline has decided, and why. Other machines than local ones get Kubernetes by themselves.
+say_source() {
+  local software="Pulumi is"
+  [[ $(configured platform local) != local ]] || software="Pulumi and Kubernetes are"
+  case $PULUMI_KUBEADM_SOURCE in
+  online) echo "online, $source_reason: official $software downloaded" >&2 ;;
+  offline) echo "offline, $source_reason: $software built from package registries" >&2 ;;
+  esac
 }
 
 kubernetes_version() {

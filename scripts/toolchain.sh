@@ -33,18 +33,11 @@ ask_sites() {
   PULUMI_KUBEADM_SOURCE=online source_reason="get.pulumi.com and dl.k8s.io answer"
   for site in "get.pulumi.com/releases/sdk/pulumi-$pulumi_version-checksums.txt" dl.k8s.io/release/stable.txt; do
     if ! words=$(curl --fail --silent --show-error --location --max-time 5 --retry "$again" --output /dev/null "https://$site" 2>&1); then
+      # shellcheck disable=SC2034 # Told by say_source.
       PULUMI_KUBEADM_SOURCE=offline source_reason="https://${site%%/*} is not reached (${words##*$'\n'})"
       return
     fi
   done
-}
-
-# Says what online_or_offline has decided, and why.
-say_source() {
-  case $PULUMI_KUBEADM_SOURCE in
-  online) echo "online, $source_reason: official Pulumi and Kubernetes are downloaded" >&2 ;;
-  offline) echo "offline, $source_reason: Pulumi and Kubernetes are built from package registries" >&2 ;;
-  esac
 }
 
 # Gets the Pulumi CLI, and prints its folder.

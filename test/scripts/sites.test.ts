@@ -39,6 +39,13 @@ describe("where software comes from", () => {
         );
     });
 
+    it("is told of Pulumi alone where machines get Kubernetes by themselves", () => {
+        folder.stub("curl", untrusted);
+        folder.write("Pulumi.dev.yaml", "config:\n  pulumi-kubeadm:platform: hosts\n");
+
+        assert.match(choose().stderr, /\): Pulumi is built from package registries\n$/);
+    });
+
     it("is asked once where all was built before", () => {
         folder.stub("curl", untrusted);
         folder.write("cache/offline/toolchain/abc/bin/pulumi", "");

@@ -107,6 +107,24 @@ describe("the environment of pulumi", () => {
         assert.equal(folder.bash(print("PULUMI_BACKEND_URL")).stdout, "unset");
     });
 
+    for (const { title, file, expected } of [
+        { title: "in quotes", file: 'config:\n  "pulumi-kubeadm:platform": "hosts" # ours\n', expected: "hosts" },
+        { title: "with a capital", file: "config:\n  pulumi-kubeadm:platform: Local\n", expected: "local" },
+        { title: "on Windows", file: "\uFEFFconfig:\r\n  pulumi-kubeadm:platform: local\r\n", expected: "local" },
+        { title: "without the project", file: "config:\n  # ours\n    platform: hosts\n", expected: "hosts" },
+        { title: "without a value", file: "config:\n  pulumi-kubeadm:platform: # later\n", expected: "default" },
+        { title: "as a label alone", file: "config:\n  workerLabels:\n    platform: aws\n", expected: "default" },
+    ]) {
+        it(`has the platform that the program reads, where it is typed ${title}`, () => {
+            folder.write("Pulumi.dev.yaml", file);
+
+            assert.equal(
+                folder.bash("source scripts/environment.sh; configured platform default").stdout,
+                `${expected}\n`,
+            );
+        });
+    }
+
     it("is that of Linux alone", () => {
         const run = folder.bash("scripts/pulumi.sh preview", { OSTYPE: "darwin24" });
 
