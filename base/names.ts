@@ -18,6 +18,11 @@ export function isHost(text: string): boolean {
     return IPv4.isValidFourPartDecimal(text) || (isDnsSubdomain(text) && !/(^|\.)\d+$/.test(text));
 }
 
+/** What helps with a text that is no host: the underscore that makes it none, or else an example. */
+export function hostHint(text: string, example: string): string {
+    return text.includes("_") ? 'a DNS name has no "_"' : `for example ${example}`;
+}
+
 /** Whether a text is a host as registries are named, perhaps with a port. */
 export function isRegistry(text: string): boolean {
     return isHost(text.replace(/:\d{1,5}$/, ""));

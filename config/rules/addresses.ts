@@ -1,6 +1,6 @@
 import { IPv4, IPv6 } from "ipaddr.js";
 import type { ClusterConfig } from "../clusterConfig";
-import { isDnsSubdomain, isHost } from "../../base/names";
+import { hostHint, isDnsSubdomain, isHost } from "../../base/names";
 
 /** Names and addresses under which things are reached. */
 export function addressRules(config: ClusterConfig): string[] {
@@ -8,10 +8,15 @@ export function addressRules(config: ClusterConfig): string[] {
         ...endpointRules(config),
         ...(isDnsSubdomain(config.dnsDomain)
             ? []
-            : [`dnsDomain: "${config.dnsDomain}" is not a DNS name in lower case; for example cluster.local`]),
+            : [
+                  `dnsDomain: "${config.dnsDomain}" is not a DNS name in lower case; ${hostHint(config.dnsDomain, "cluster.local")}`,
+              ]),
         ...config.certSANs
             .filter((name) => !IPv6.isValid(name) && !isHost(name.replace(/^\*\./, "")))
-            .map((name) => `certSANs: "${name}" is neither an IP address nor a DNS name; for example api.example.com`),
+            .map(
+                (name) =>
+                    `certSANs: "${name}" is neither an IP address nor a DNS name; ${hostHint(name, "api.example.com")}`,
+            ),
         ...portRules("localApiPort", config.localApiPort),
         ...mirrorRules(config.mirror),
     ];
@@ -24,7 +29,9 @@ export function endpointRules({ controlPlaneEndpoint: endpoint }: ClusterConfig)
     }
     const { host, port } = endpointParts(endpoint);
     if (!isHost(host)) {
-        return [`controlPlaneEndpoint: "${endpoint}" is not host or host:port; for example api.example.com:6443`];
+        return [
+            `controlPlaneEndpoint: "${endpoint}" is not host or host:port; ${hostHint(endpoint, "api.example.com:6443")}`,
+        ];
     }
     const problem = portProblem(port) ?? selfProblem(host);
     return problem === undefined ? [] : [`controlPlaneEndpoint: ${problem}`];

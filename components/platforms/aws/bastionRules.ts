@@ -1,5 +1,5 @@
 import type { ClusterConfig } from "../../../config/clusterConfig";
-import { isHost } from "../../../base/names";
+import { hostHint, isHost } from "../../../base/names";
 import { cidrProblem } from "../../../config/rules/network";
 import { hostKeyProblem, privateKeyProblems, userProblem } from "../../../config/values/ssh";
 
@@ -14,7 +14,9 @@ export function awsBastionRules({ awsBastion: bastion, awsBastionKey: key, awsVp
     return [
         ...(isHost(host)
             ? []
-            : [`awsBastion: host: "${host}" is neither a name nor an address; for example bastion.example.com`]),
+            : [
+                  `awsBastion: host: "${host}" is neither a name nor an address; ${hostHint(host, "bastion.example.com")}`,
+              ]),
         ...[
             ["user", userProblem(user)],
             ["hostKey", hostKeyProblem(hostKey, "the bastion")],

@@ -51,9 +51,17 @@ describe("names and addresses", () => {
             expected: ["controlPlaneEndpoint: the load balancer does not answer at port 443; use 6443"],
         },
         {
+            title: "names have an underscore",
+            given: { controlPlaneEndpoint: "k8s_api.example.com", certSANs: ["k8s_api"] },
+            expected: [
+                'controlPlaneEndpoint: "k8s_api.example.com:6443" is not host or host:port; a DNS name has no "_"',
+                'certSANs: "k8s_api" is neither an IP address nor a DNS name; a DNS name has no "_"',
+            ],
+        },
+        {
             title: "the DNS domain is not one",
             given: { dnsDomain: "cluster_local" },
-            expected: ['dnsDomain: "cluster_local" is not a DNS name in lower case; for example cluster.local'],
+            expected: ['dnsDomain: "cluster_local" is not a DNS name in lower case; a DNS name has no "_"'],
         },
         {
             title: "an alternative name is none",
