@@ -238,7 +238,8 @@ function stubText(body: StubBody): string {
 }
 
 function link(tool: string, target: string): void {
-    const folders = ["/usr/bin", "/bin", ...(process.env.PATH ?? "").split(delimiter)];
+    const chosen = process.env.FAKE_NODE_TOOLS?.split(delimiter) ?? [];
+    const folders = [...chosen, "/usr/bin", "/bin", ...(process.env.PATH ?? "").split(delimiter)];
     const found = folders.map((each) => join(each, tool)).find(existsSync);
     if (found !== undefined) {
         symlinkSync(found, target);
