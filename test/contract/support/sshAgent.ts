@@ -1,16 +1,20 @@
 import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
-import { createServer, type Server } from "node:net";
+import { createServer, type Server, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { AgentProtocol, type ParsedKey, utils } from "ssh2";
 
 /** An SSH agent that holds one key. */
 export class SshAgent {
+    private readonly connections: Socket[] = [];
+
     private constructor(
         private readonly server: Server,
         readonly socket: string,
-    ) {}
+    ) {
+        server.on("connection", (connection) => this.connections.push(connection));
+    }
 
     static async start(privateKey: string): Promise<SshAgent> {
         const key = utils.parseKey(privateKey);
@@ -27,6 +31,8 @@ export class SshAgent {
     async stop(): Promise<void> {
         const closed = once(this.server, "close");
         this.server.close();
+        // A plugin may leave its connection open.
+        this.connections.forEach((connection) => connection.destroy());
         await closed;
         await rm(dirname(this.socket), { recursive: true });
     }
