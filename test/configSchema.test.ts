@@ -35,6 +35,13 @@ describe("the keys of the configuration", () => {
         assert.deepEqual(parseConfig("dev", textsOf(Object.fromEntries(defaults))), parseConfig("dev", {}));
     });
 
+    it("have no types in Pulumi.yaml, by which the engine would refuse an empty value or a text for a list", () => {
+        assert.deepEqual(
+            Object.entries(schema()).filter(([, each]) => "type" in each),
+            [],
+        );
+    });
+
     it("have examples that they take", () => {
         for (const [name, { example, read }] of Object.entries<Key>(keys)) {
             const { [name]: text = "" } = textsOf({ [name]: example === undefined ? "" : (parse(example) as unknown) });

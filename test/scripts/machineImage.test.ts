@@ -37,6 +37,14 @@ describe("the store that local machines link to", () => {
         assert.ok(existsSync(join(mirror(), store())));
     });
 
+    it("is filled where Docker has SELinux on, and from archives that list more platforms than they have", () => {
+        prepareWith(etcd);
+
+        const run = readFileSync(join(folder, "run"), "utf8");
+        assert.match(run, / --security-opt label=disable /);
+        assert.match(run, /^ *ctr (?!.*--all-platforms).* images import /m);
+    });
+
     it("is not made again when files are added that are no images", () => {
         prepareWith(kubelet, etcd);
         const before = store();
@@ -146,6 +154,7 @@ if [[ $1 == build ]]; then
     exit
 fi
 [[ $1 == run ]] || exit 0
+{ echo "$*"; cat; } >"$here/run"
 [[ ! -e $here/full ]] || exit 1
 printf '%s\\n' "\${@: -1}" >>"$here/fills"
 mkdir "$here/cache/mirror/\${@: -2:1}"

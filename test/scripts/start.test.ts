@@ -10,7 +10,7 @@ ps) cat "$FOLDER/containers" 2>/dev/null ;;
 esac`;
 
 /** Whatever a computer would be changed with. */
-const changing = /^(npm|apt-get|sudo|dockerd|pulumi|docker (pull|run|build|import|create))\\b/;
+const changing = /^(npm|apt-get|sudo|dockerd|pulumi|docker (pull|run|build|import|create))\b/;
 
 describe("npm start", () => {
     let folder: ScriptFolder;
@@ -91,6 +91,16 @@ describe("npm start", () => {
 
         assert.match(taken, new RegExp(`^  localApiPort: ${port} of this computer is taken; choose another one`, "m"));
         assert.match(takenByContainer, new RegExp(`: ${port} of this computer is taken by the container shop; choose`));
+    });
+
+    it("says what a first start downloads and how long it takes, before it downloads anything", () => {
+        folder.write("Pulumi.dev.yaml", "environment: [elsewhere]\nconfig:\n  pulumi-kubeadm:platform: hosts\n");
+        folder.stub("pulumi", "echo v3.0.0");
+
+        assert.match(
+            start().stderr,
+            /it downloads about \d\.\d GB, .* takes about \d+ min\..* could not be downloaded/s,
+        );
     });
 
     it("finds nothing wrong with a cluster of its own that runs", () => {

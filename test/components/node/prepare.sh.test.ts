@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { utimesSync } from "node:fs";
+import { mkdirSync, readdirSync, utimesSync } from "node:fs";
 import { type FakeNode, fakeNode, type Run } from "../../support/fakeNode";
 import { programScript } from "../../support/programScripts";
 import { nothing, withFunctions } from "../../support/withFunctions";
@@ -136,6 +136,13 @@ describe("prepare.sh", () => {
     describe("on a machine that is fit", () => {
         beforeEach(() => {
             node.socket("/run/containerd/containerd.sock");
+        });
+
+        it("empties a new disk of etcd's own, since kubeadm takes an empty folder only", () => {
+            mkdirSync(node.path("/var/lib/etcd/lost+found"), { recursive: true });
+
+            assert.equal(node.run(withoutPrograms, values).status, 0);
+            assert.deepEqual(readdirSync(node.path("/var/lib/etcd")), []);
         });
 
         it("leaves swap on where the kubelet tolerates it", () => {

@@ -18,6 +18,16 @@ describe("machines that are there", () => {
         assert.deepEqual(hosts["worker-1"], { address: "10.0.0.9", user: "root", hostKey: hostKeys[9] });
     });
 
+    it("are read as they are meant: with capitals, an empty port, and a key from Windows", () => {
+        const typed = { ...machines, "worker-1": { ...machines["worker-1"], host: "W1.Example.com.", port: null } };
+        const meant = { ...machines, "worker-1": { ...machines["worker-1"], host: "w1.example.com" } };
+
+        assert.deepEqual(
+            configOf({ ...small, platform: "Hosts", hosts: typed, hostsKey: hostsKey.replaceAll("\n", "\r\n") }),
+            configOf({ ...small, hosts: meant }),
+        );
+    });
+
     it("are asked for on no other platform", () => {
         assert.deepEqual(problemsOf({ hosts: { "worker-7": machines["worker-1"] } }), []);
     });
