@@ -142,6 +142,12 @@ config:
   registryLogins:
     description: Logins of registries and mirrors by their host; for example by pulumi config set --secret registryLogins
     default: {}
+  httpProxy:
+    description: Proxy through which machines get programs, packages and images; for example http://proxy.example.com:3128
+    default: ""
+  noProxy:
+    description: Domains, addresses and CIDRs that machines reach without httpProxy, beside those of the cluster; for example [example.com, 10.0.0.0/8]
+    default: ""
   haproxy:
     description: "Lines for sections of haproxy.cfg; for example {defaults: timeout client 1h}"
     default: {}

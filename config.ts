@@ -13,11 +13,10 @@ import { etcdRules } from "./config/rules/etcd";
 import { extraArgsRules } from "./config/rules/extraArgs";
 import { kubeletRules, kubeProxyRules } from "./config/rules/fields";
 import { haproxyRules } from "./config/rules/haproxy";
+import { httpProxyRules } from "./config/rules/httpProxy";
 import { misread } from "./config/misread";
-import { namesWith } from "./config/key";
-import { keys } from "./config/keys";
 import type { PlatformTraits } from "./config/platformTraits";
-import { isGiven, readKeys } from "./config/readKeys";
+import { readKeys, secretKeys } from "./config/readKeys";
 import { labelAndTaintRules } from "./config/rules/labels";
 import { leaderElectionRules } from "./config/rules/leaderElection";
 import { policyRules, subnetRules } from "./config/rules/network";
@@ -60,6 +59,7 @@ const rules: readonly Rule[] = [
     registryMirrorRules,
     registryCaRules,
     registryLoginRules,
+    httpProxyRules,
     haproxyRules,
     renewalRules,
     snapshotRules,
@@ -91,9 +91,7 @@ function stackFile(): string {
 function inTheOpen(prefix: string, texts: Readonly<Record<string, string>>): string[] {
     // As the engine tells the program; one that runs inside another program is told nothing.
     const encrypted = process.env.PULUMI_CONFIG_SECRET_KEYS;
-    return encrypted === undefined
-        ? []
-        : namesWith(keys, "secret").filter((key) => isGiven(texts[key]) && !encrypted.includes(`"${prefix}${key}"`));
+    return encrypted === undefined ? [] : secretKeys(texts).filter((key) => !encrypted.includes(`"${prefix}${key}"`));
 }
 
 /**

@@ -28,6 +28,11 @@ export function isRegistry(text: string): boolean {
     return isHost(text.replace(/:\d{1,5}$/, ""));
 }
 
+/** A URL as it may be shown. */
+export function withoutLogin(url: string): string {
+    return url.replace(/\/\/.*@/, "//…@");
+}
+
 /** What is wrong with the key of a label or taint; nothing when it is fine. */
 export function keyProblem(key: string): string | undefined {
     const [name = "", prefix, ...rest] = key.split("/").reverse();

@@ -42,6 +42,7 @@ function effectsOnNodes(before: ClusterFacts, after: ClusterFacts): string[] {
         // Certificates of API servers have the name under which the operator reaches them.
         ...(platform.operatorKeys ?? []).map((key) => ({ key, ...restarts.apiServer })),
         ...settingEffects(before, after),
+        ...proxyEffects(before, after),
     ];
     const members = staying(before.etcdNodes, after.etcdNodes);
     const controlPlanes = staying(before.controlPlaneNodes, after.controlPlaneNodes);
@@ -164,6 +165,11 @@ function settingEffects(
             return effect === undefined ? [] : [{ key: `patches ${file}`, ...effect }];
         }),
     ];
+}
+
+function proxyEffects({ httpProxy: before }: ClusterFacts, { httpProxy: after }: ClusterFacts): ChangeEffect[] {
+    const key = before?.url === after?.url ? "noProxy" : "httpProxy";
+    return isDeepStrictEqual(before, after) ? [] : [{ key, ...restarts.containerd }];
 }
 
 function podSecurityEffects(before: ClusterFacts, after: ClusterFacts): string[] {

@@ -15,6 +15,8 @@ import type { WorkerPool } from "../config/values/poolReader";
 import { autoscalingPools } from "../config/pools";
 import type { Replacements } from "./replacements";
 import { neverRestored, type Restore } from "./restores";
+import { describeProxy, type HttpProxy } from "../components/machine/httpProxy";
+import { proxyOf } from "../config/proxy";
 
 /** Keys of settings that running nodes take. */
 const settingKeys = namesWith(keys, "setting");
@@ -44,6 +46,8 @@ export interface ClusterFacts
     readonly etcdVersion?: string;
     /** Settings of running components; what a change of them means is said before it is made. */
     readonly settings: Pick<ClusterConfig, SettingKey>;
+    /** Without its login. */
+    readonly httpProxy?: HttpProxy;
     /** By node, the day on which its certificates were last found to be due. */
     readonly renewals: Readonly<Record<string, string>>;
     /** By node, which of its machines was admitted; added when the update is completed. */
@@ -77,6 +81,7 @@ export function facts(config: ClusterConfig, controlPlaneEndpoint: string, remem
         ...(config.etcd === "stacked" ? {} : { etcdVersion: partsOf(config.kubernetesVersion).etcdRelease }),
         ...platforms[config.platform].facts(config),
         settings: pick(config, settingKeys),
+        ...describeProxy(proxyOf(config)),
         poolKubelets: ofPools(config, "kubelet"),
         poolContainerds: ofPools(config, "containerd"),
         autoscalingPools: autoscalingPools(config).map(({ name }) => name),

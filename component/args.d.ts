@@ -181,6 +181,14 @@ export interface KubeadmClusterArgs {
      */
     registryLogins?: pulumi.Input<Record<string, any>>;
     /**
+     * Proxy through which machines get programs, packages and images. With a login it must be a secret.
+     */
+    httpProxy?: pulumi.Input<string>;
+    /**
+     * Domains, addresses and CIDRs that machines reach without `httpProxy`, beside those of the cluster.
+     */
+    noProxy?: pulumi.Input<pulumi.Input<string>[]>;
+    /**
      * Lines for sections of haproxy.cfg.
      */
     haproxy?: pulumi.Input<Record<string, any>>;

@@ -15,6 +15,8 @@ interface Said {
     readonly example?: string;
     /** Whether only an encrypted value is taken. @default false */
     readonly secret?: true;
+    /** The same for those values alone that match. */
+    readonly secretIf?: RegExp;
     /** Why a cluster that runs cannot have another value, after "it". @default it can */
     readonly fixed?: string;
     /**

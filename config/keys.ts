@@ -6,6 +6,7 @@ import { localKeys } from "../components/platforms/local/settings";
 import { otherInstances, restarts } from "./effects";
 import type { Keys } from "./key";
 import { haproxy } from "./values/haproxy";
+import { httpProxy, noProxy } from "./values/httpProxy";
 import { workerPoolMap } from "./values/poolReader";
 import {
     anyMap,
@@ -276,6 +277,24 @@ export const clusterKeys = {
     registryCas: { type: "map of texts", read: registryCas, default: {} },
     /** Logins of registries and mirrors by their host. See [logins of registries](#logins-of-registries). */
     registryLogins: { type: "map of logins", read: registryLogins, default: {}, secret: true },
+    /**
+     * Proxy through which machines get programs, packages and images. With a login it must be a secret. See
+     * [closed networks](closed-networks.md#a-proxy).
+     */
+    httpProxy: {
+        type: "URL",
+        read: httpProxy,
+        absent: "none",
+        example: "http://proxy.example.com:3128",
+        secretIf: /@/,
+    },
+    /** Domains, addresses and CIDRs that machines reach without `httpProxy`, beside those of the cluster. */
+    noProxy: {
+        type: "list of text",
+        read: noProxy,
+        absent: "private addresses and the hosts of `mirror` and `registryMirrors`",
+        example: "[example.com, 10.0.0.0/8]",
+    },
     /** Lines for sections of haproxy.cfg. See [the load balancer](#the-load-balancer). */
     haproxy: {
         type: "map of lines",

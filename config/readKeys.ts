@@ -1,5 +1,6 @@
 import { didYouMean } from "../base/names";
 import type { ClusterConfig } from "./clusterConfig";
+import type { Key } from "./key";
 import { keys } from "./keys";
 import { problemsIn } from "./values/readers";
 
@@ -30,8 +31,15 @@ export function readKeys(texts: Readonly<Record<string, string>>): {
 }
 
 /** Whether a text stands for a value, and not for the default as an empty one does. */
-export function isGiven(text: string | undefined): boolean {
+function isGiven(text: string | undefined): boolean {
     return text !== undefined && text !== "" && text !== "{}";
+}
+
+/** The keys whose texts have to be encrypted. */
+export function secretKeys(texts: Readonly<Record<string, string>>): string[] {
+    return Object.entries<Key>(keys)
+        .filter(([name, { secret, secretIf }]) => isGiven(texts[name]) && (secret ?? secretIf?.test(texts[name] ?? "")))
+        .map(([name]) => name);
 }
 
 function isKey(key: string): key is keyof typeof keys {

@@ -84,11 +84,12 @@ export class Cluster extends pulumi.ComponentResource {
         const context = nodeContext(args, pki, etcdMachines);
         const caCertificate = pki.ca("kubernetes").certPem;
         const tellsHealth = loadBalancers.length > 1;
+        const { httpProxy } = context;
         const balancers = loadBalancers.map(
             (machine) =>
                 new LoadBalancer(
                     `${name}-${machine.name}`,
-                    { machine, controlPlanes, caCertificate, settings: config.haproxy, tellsHealth },
+                    { machine, controlPlanes, caCertificate, settings: config.haproxy, tellsHealth, httpProxy },
                     { parent: this },
                 ),
         );

@@ -195,7 +195,15 @@ class EtcdMember extends pulumi.ComponentResource {
         const { connection, identity } = this.args.machine;
         return new RemoteScript(
             `${this.name}-${step}`,
-            { connection, identity, script, values, onUpdate, limitSeconds: 1500 },
+            {
+                connection,
+                identity,
+                script,
+                values,
+                httpProxy: this.args.context.httpProxy,
+                onUpdate,
+                limitSeconds: 1500,
+            },
             { parent: this, dependsOn },
         );
     }

@@ -4,6 +4,7 @@ import { type Backend, haproxyCaFile, haproxyConfig } from "./haproxyConfig";
 import type { Machine } from "../machine/machine";
 import { RemoteScript } from "../machine/remoteScript";
 import { Script } from "../machine/script";
+import type { HttpProxy } from "../machine/httpProxy";
 
 const installHaproxy = new Script("components/loadBalancer/install-haproxy.sh", "drift.sh");
 
@@ -15,6 +16,8 @@ export interface LoadBalancerArgs {
     /** Lines for haproxy.cfg. */
     readonly settings: HaproxySettings;
     readonly tellsHealth: boolean;
+    /** What packages are installed through. */
+    readonly httpProxy?: HttpProxy | undefined;
 }
 
 /** HAProxy in TCP mode in front of the API servers. */
@@ -34,6 +37,7 @@ export class LoadBalancer extends pulumi.ComponentResource {
                     CA_CERTIFICATE: args.caCertificate,
                     CA_FILE: haproxyCaFile,
                 },
+                httpProxy: args.httpProxy,
                 limitSeconds: 900,
                 identity: args.machine.identity,
                 onUpdate: "run",

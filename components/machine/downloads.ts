@@ -1,3 +1,4 @@
+import type { HttpProxy } from "./httpProxy";
 import type { Values } from "./remoteScript";
 
 /** The software that machines download, and where from. */
@@ -8,6 +9,7 @@ export interface Downloads {
     readonly mirrorStays: boolean;
     /** As scripts take them: name, architecture, path, checksum or "-", checksums. */
     readonly downloads: readonly string[];
+    readonly httpProxy?: HttpProxy | undefined;
 }
 
 /** Values of download.sh. */

@@ -19,6 +19,7 @@ export function installOnAdmin(
             identity: admin.identity,
             script,
             values: { NODE: admin.name, ...downloadValues(context) },
+            httpProxy: context.httpProxy,
             limitSeconds: 300,
             onUpdate: "run",
         },

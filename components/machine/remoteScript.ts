@@ -1,5 +1,6 @@
 import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { type HttpProxy, throughProxy } from "./httpProxy";
 import type { Connection } from "./machine";
 import { type Script, unpack, type Value } from "./script";
 
@@ -10,6 +11,8 @@ export interface RemoteScriptArgs {
     readonly connection: Connection;
     readonly script: Script;
     readonly values: Values;
+    /** What the script downloads through. */
+    readonly httpProxy?: HttpProxy | undefined;
     /** Longest that the script may take, in seconds. */
     readonly limitSeconds: number;
     /** Identity of the machine, or the cluster, that the step is about: another one replaces the step. */
@@ -32,7 +35,8 @@ export interface RemoteScriptArgs {
  */
 export class RemoteScript extends remote.Command {
     constructor(name: string, args: RemoteScriptArgs, opts: pulumi.CustomResourceOptions) {
-        args.script.check(Object.keys(args.values));
+        const { script, values } = throughProxy(args.httpProxy, args);
+        script.check(Object.keys(values));
         const runsAnew = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
         super(
             name,
@@ -41,7 +45,7 @@ export class RemoteScript extends remote.Command {
                 create: args.onCreate === "nothing" ? nothing : commandLine("create", args.limitSeconds),
                 update: args.onUpdate === "run" ? commandLine("update", args.limitSeconds) : nothing,
                 ...(args.onDelete === "run" ? { delete: commandLine("delete", args.limitSeconds) } : {}),
-                stdin: pulumi.secret(pulumi.output(args.values).apply((values) => args.script.pack(values))),
+                stdin: pulumi.secret(pulumi.output(values).apply((all) => script.pack(all))),
                 triggers: [args.identity ?? "", args.follows?.id ?? ""].filter((trigger) => trigger !== ""),
                 addPreviousOutputInEnv: false,
             },

@@ -1,4 +1,5 @@
 import type { RegistryLogins } from "../../config/values/registryLogins";
+import type { HttpProxy } from "../machine/httpProxy";
 import type { Value } from "../machine/script";
 
 /**
@@ -25,4 +26,14 @@ export function containerdValues(...settings: readonly string[]): Readonly<Recor
             .filter((text) => text.trim() !== "")
             .map((text) => `version = 3\n${text.trimEnd()}`),
     };
+}
+
+/**
+ * A proxy as systemd's EnvironmentFile; empty for none. Plugins of the pod network inherit it from containerd, and call the
+ * `direct` hosts.
+ */
+export function proxyEnvironment(proxy: HttpProxy | undefined, direct: readonly string[]): string {
+    return proxy === undefined
+        ? ""
+        : `HTTP_PROXY="${proxy.url}"\nHTTPS_PROXY="${proxy.url}"\nNO_PROXY="${[...proxy.exceptions, ...direct].join(",")}"`;
 }

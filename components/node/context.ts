@@ -6,6 +6,7 @@ import type { RegistryMirrors } from "../../config/values/registryMirrors";
 import type { EtcdSnapshots } from "../../config/values/snapshots";
 import type { Admission } from "./admission";
 import { hasOneNode } from "../../config/pools";
+import { proxyOf } from "../../config/proxy";
 import { corednsPatch } from "../addons/coredns";
 import { kubeletConfiguration, kubeProxyConfiguration, mergeSettings, type Settings } from "./componentConfig";
 import { clientUrls } from "../etcd/steps";
@@ -154,6 +155,7 @@ export function joiningContext(
         etcdSnapshots: config.etcdSnapshots,
         pauseImage: `registry.k8s.io/pause:${partsOf(config.kubernetesVersion).pauseImage}`,
         mirror: platform.mirror ?? config.mirror ?? "",
+        httpProxy: proxyOf(config),
         mirrorStays: platform.mirror !== undefined,
         downloads: downloadLines(config.kubernetesVersion),
         kubeletArgs: platform.kubeletArgs ?? {},

@@ -143,7 +143,7 @@ export class Node extends pulumi.ComponentResource {
         const values = { ...prepareValues(args), ...podNetworkValues(args) };
         this.prepared = new RemoteScript(
             `${name}-prepare`,
-            { ...this.onMachine("run"), script, values, limitSeconds: 900 },
+            { ...this.onMachine("run"), script, values, httpProxy: args.context.httpProxy, limitSeconds: 900 },
             { parent: this, dependsOn: [...args.dependsOn] },
         );
         this.keys = encryptionStep(`${name}-keys`, "read", args, { parent: this, dependsOn: this.prepared });
@@ -215,6 +215,7 @@ export class Node extends pulumi.ComponentResource {
                 ...this.onMachine("run"),
                 script: this.args.role === "worker" ? settleWorker : settleControlPlane,
                 values: settleValues(this.args),
+                httpProxy: this.args.context.httpProxy,
                 limitSeconds: 3000,
             },
             { parent: this, dependsOn: drained },

@@ -113,6 +113,7 @@ record_described_files() {
   for path in "${!CONTAINERD_SETTINGS[@]}"; do
     files+=("$containerd_settings/$path.toml")
   done
+  [[ -z $CONTAINERD_ENVIRONMENT ]] || files+=("$containerd_settings/environment")
   record_files "${files[@]}"
 }
 

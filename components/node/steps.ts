@@ -1,11 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
+import { endpointParts } from "../../config/rules/addresses";
 import { hostFolder } from "../../config/staticPodFiles";
 import { backupValues, noBackup } from "../etcd/backup";
-import { containerdValues, loginSettings } from "./containerd";
+import { containerdValues, loginSettings, proxyEnvironment } from "./containerd";
 import { joinConfiguration } from "./kubeadmConfig";
 import { type JoiningArgs, type NodeArgs, type NodeContext, resolvConfOf } from "./context";
 import { downloadValues } from "../machine/downloads";
 import { certSANs, clusterDocument, initDocuments, joinDocument, patchesFolder, registration } from "./documents";
+import { describeProxy } from "../machine/httpProxy";
 import { nodeNameOf } from "../machine/machine";
 import { mirrorValues } from "./registryMirrors";
 import { isServedByProgram, servingFiles, servingPatch } from "./serving";
@@ -29,6 +31,7 @@ export function describe(args: NodeArgs): pulumi.Inputs {
         ...(Object.keys(context.registryMirrors).length === 0 ? {} : { registryMirrors: context.registryMirrors }),
         ...(registryCas.length === 0 ? {} : { registryCas }),
         ...(registryLogins.length === 0 ? {} : { registryLogins }),
+        ...describeProxy(context.httpProxy),
     };
     const sysctls = Object.keys(context.sysctls).length === 0 ? {} : { sysctls: context.sysctls };
     const settings = {
@@ -70,9 +73,7 @@ export function prepareValues({
         ENDPOINT: context.endpoint.forNodes,
         CA_CERTIFICATE: context.pki.ca("kubernetes").certPem,
         KUBERNETES_VERSION: context.clusterConfiguration.kubernetesVersion,
-        PAUSE_IMAGE: context.pauseImage,
-        ...containerdValues(context.containerd, containerd, loginSettings(context.registryLogins)),
-        ...mirrorValues(context.registryMirrors, context.registryCas),
+        ...runtimeValues({ machine, containerd, context }),
         ...(role === "worker"
             ? {}
             : {
@@ -93,6 +94,24 @@ export function prepareValues({
         IMAGES: imagesOf({ role, context }),
         CREDENTIAL_PROVIDER: context.credentialProvider?.name ?? "",
         CREDENTIAL_PROVIDER_CONFIG: context.credentialProvider?.config.trimEnd() ?? "",
+    };
+}
+
+/** Values of containerd.sh and its settings. */
+function runtimeValues({
+    machine,
+    containerd,
+    context,
+}: Pick<JoiningArgs, "machine" | "containerd" | "context">): Values {
+    return {
+        PAUSE_IMAGE: context.pauseImage,
+        ...containerdValues(context.containerd, containerd, loginSettings(context.registryLogins)),
+        CONTAINERD_ENVIRONMENT: pulumi
+            .all([context.endpoint.forNodes, machine.address])
+            .apply(([endpoint, address]) =>
+                proxyEnvironment(context.httpProxy, [endpointParts(endpoint).host, address]),
+            ),
+        ...mirrorValues(context.registryMirrors, context.registryCas),
     };
 }
 
@@ -191,9 +210,7 @@ export function settleValues(args: NodeArgs): Values {
         NODE: nodeNameOf(machine),
         ROLE: role,
         KUBERNETES_VERSION: context.clusterConfiguration.kubernetesVersion,
-        PAUSE_IMAGE: context.pauseImage,
-        ...containerdValues(context.containerd, containerd, loginSettings(context.registryLogins)),
-        ...mirrorValues(context.registryMirrors, context.registryCas),
+        ...runtimeValues({ machine, containerd, context }),
         IMAGES: imagesOf(args),
         ...downloadValues(context),
         DIRECT: withoutProxy(args),

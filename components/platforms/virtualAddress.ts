@@ -7,6 +7,7 @@ import { overSsh } from "../machine/overSsh";
 import { type Machine, resourceNameOf } from "../machine/machine";
 import { Script } from "../machine/script";
 import { keepalivedConfig } from "./keepalivedConfig";
+import { type HttpProxy, throughProxy } from "../machine/httpProxy";
 
 const shareAddress = new Script("components/platforms/share-address.sh", "keepalived.sh");
 
@@ -15,6 +16,8 @@ export interface VirtualAddressArgs {
     readonly address: string;
     /** Load balancers, or control planes; one of them has the address at a time. */
     readonly machines: readonly Machine[];
+    /** What packages are installed through. */
+    readonly httpProxy?: HttpProxy | undefined;
 }
 
 /** An address that is always on one of several machines, which agree on it by VRRP. */
@@ -26,11 +29,14 @@ export class VirtualAddress extends pulumi.ComponentResource {
         super("kubeadm:platforms:VirtualAddress", name, { address: args.address }, opts);
         const password = new random.RandomPassword(`${name}-password`, { length: 8, special: false }, { parent: this });
         this.shares = args.machines.map((machine) => {
-            const values = pulumi.output({
-                NODE: machine.name,
-                ADDRESS: machine.address,
-                VIRTUAL_ADDRESS: args.address,
-                CONFIG: configOf(machine, args, password.result),
+            const { script, values } = throughProxy(args.httpProxy, {
+                script: shareAddress,
+                values: {
+                    NODE: machine.name,
+                    ADDRESS: machine.address,
+                    VIRTUAL_ADDRESS: args.address,
+                    CONFIG: configOf(machine, args, password.result),
+                },
             });
             return new LocalScript(
                 `${resourceNameOf(machine)}-address`,
@@ -38,7 +44,7 @@ export class VirtualAddress extends pulumi.ComponentResource {
                     script: overSsh,
                     values: {
                         NODE: machine.name,
-                        CLAIM: values.apply((all) => shareAddress.pack(all)),
+                        CLAIM: pulumi.output(values).apply((all) => script.pack(all)),
                         ...loginValues(machine.connection),
                     },
                     triggers: [machine.identity, configOf(machine, args)],

@@ -1,5 +1,5 @@
 import type { ClusterConfig } from "../clusterConfig";
-import { isRegistry, repeated } from "../../base/names";
+import { isRegistry, repeated, withoutLogin } from "../../base/names";
 
 /** What containerd takes for each registry that has no mirrors of its own. */
 export const allOthers = "_default";
@@ -37,8 +37,4 @@ export function registryCaRules({ registryCas }: ClusterConfig): string[] {
 /** Whether a text is the URL of a mirror, of that form and with an address and a port that can be. */
 function isMirror(url: string): boolean {
     return mirrorUrl.test(url) && URL.canParse(url);
-}
-
-function withoutLogin(url: string): string {
-    return url.replace(/\/\/.*@/, "//…@");
 }

@@ -2,10 +2,8 @@ import { RunError } from "@pulumi/pulumi";
 import { parseDocument, visit } from "yaml";
 import { parseConfig } from "../../config";
 import type { ClusterConfig } from "../../config/clusterConfig";
-import { namesWith } from "../../config/key";
-import { keys } from "../../config/keys";
 import { numberOf, ownName } from "../../config/misread";
-import { isGiven } from "../../config/readKeys";
+import { isGiven, secretKeys } from "../../config/readKeys";
 import { messageOf } from "../../config/values/readers";
 
 /** What a stack's file says, read without the engine. */
@@ -33,7 +31,7 @@ export function readStackFile(stack: string, text: string): StackFile {
         return name === undefined ? [] : [[name, value]];
     });
     const texts = Object.fromEntries(own.map(([name, value]) => [name, textOf(value)]));
-    const open = namesWith(keys, "secret").filter((key) => isGiven(texts[key]) && !hasSecret(own, key));
+    const open = secretKeys(texts).filter((key) => !hasSecret(own, key));
     try {
         return { problems: [], config: parseConfig(stack, texts, open, { file: text, project: "pulumi-kubeadm" }) };
     } catch (error) {

@@ -26,6 +26,14 @@ describe("what a change means is", () => {
                 expected: [],
             },
             {
+                title: "a restart of containerd for a proxy",
+                to: { httpProxy: "proxy:3128" },
+                expected: [
+                    `${controlPlanes}: containerd restarts, pods go on, ${inTurn} (httpProxy)`,
+                    `${workers}: containerd restarts, pods go on (httpProxy)`,
+                ],
+            },
+            {
                 title: "nothing for nodes that come or go",
                 to: { controlPlaneNodes: 5, workerNodes: 1 },
                 expected: [],

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The user's settings of containerd: checked before they are in place, and put back where it does not start with them.
-: "${CONTAINERD_SETTINGS[@]-}"
+: "${CONTAINERD_SETTINGS[@]-}" "${CONTAINERD_ENVIRONMENT?}"
 
 # Those before are beside it while a change of them waits to be seen running.
 readonly containerd_settings=/etc/containerd/pulumi-kubeadm
@@ -12,6 +12,7 @@ place_containerd_settings() {
   for index in "${!CONTAINERD_SETTINGS[@]}"; do
     write_file "$new/$index.toml" 0600 "${CONTAINERD_SETTINGS[index]}"
   done
+  [[ -z $CONTAINERD_ENVIRONMENT ]] || write_file "$new/environment" 0600 "$CONTAINERD_ENVIRONMENT"
   [[ ${#CONTAINERD_SETTINGS[@]} == 0 ]] || check_containerd_settings "$new"
   if [[ $(all_settings "$containerd_settings") != "$(all_settings "$new")" ]]; then
     [[ -e $containerd_settings.before ]] || mv "$containerd_settings" "$containerd_settings.before"
@@ -33,7 +34,7 @@ check_containerd_settings() {
 }
 
 all_settings() {
-  cat "$1"/*.toml 2>/dev/null || true
+  cat "$1"/*.toml "$1/environment" 2>/dev/null || true
 }
 
 explain_containerd() {

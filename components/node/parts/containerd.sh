@@ -99,8 +99,9 @@ SystemdCgroup = true
 CONFIG
 }
 
+# Everybody can read a unit, so the login of a proxy is in a file beside the settings.
 containerd_unit() {
-  cat <<'UNIT'
+  cat <<UNIT
 [Unit]
 Description=containerd
 After=network.target local-fs.target
@@ -114,7 +115,7 @@ KillMode=process
 Delegate=yes
 OOMScoreAdjust=-999
 TasksMax=infinity
-
+${CONTAINERD_ENVIRONMENT:+EnvironmentFile=-$containerd_settings/environment}
 [Install]
 WantedBy=multi-user.target
 UNIT

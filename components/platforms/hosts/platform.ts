@@ -12,6 +12,8 @@ import { readScript, Script } from "../../machine/script";
 import type { Endpoint, MachineRecords, Platform } from "../platform";
 import { knownHosts, type Machine, type Role } from "../../machine/machine";
 import { VirtualAddress } from "../virtualAddress";
+import type { HttpProxy } from "../../machine/httpProxy";
+import { proxyOf } from "../../../config/proxy";
 
 const claimMachine = new Script(
     "components/platforms/hosts/claim-machine.sh",
@@ -46,6 +48,8 @@ export interface HostsPlatformArgs {
     readonly secondLoadBalancer: HostSpec | undefined;
     /** IPv4 address that moves between load balancers, or without any between control planes. */
     readonly virtualAddress: string | undefined;
+    /** What packages are installed through. */
+    readonly httpProxy?: HttpProxy | undefined;
     /** Whether the cluster runs, so that its endpoint answers already. */
     readonly isRunning: boolean;
     readonly endpoint: pulumi.Input<Endpoint>;
@@ -106,6 +110,7 @@ export function createHostsPlatform(
         secondLoadBalancer:
             secondLoadBalancer in hosts ? specOf(secondLoadBalancer, loadBalancer, secondLoadBalancer) : undefined,
         virtualAddress: config.virtualAddress,
+        httpProxy: proxyOf(config),
         isRunning: exists && !isRestored,
         endpoint: pulumi.output({ forNodes: endpoint, forOperator }),
         loginKey: given?.hostsKey ?? config.hostsKey ?? "",
@@ -161,12 +166,16 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
     }
 
     /** The parts that machines have in the virtual address: the load balancers, or without any the control planes. */
-    private shareAddress({ clusterName, virtualAddress: address }: HostsPlatformArgs): readonly pulumi.Resource[] {
+    private shareAddress({
+        clusterName,
+        virtualAddress: address,
+        httpProxy,
+    }: HostsPlatformArgs): readonly pulumi.Resource[] {
         const controlPlanes = this.machines.filter(({ role }) => role === "control-plane");
         const machines = this.loadBalancers.length > 0 ? this.loadBalancers : controlPlanes;
         return address === undefined
             ? []
-            : new VirtualAddress(`${clusterName}-address`, { address, machines }, { parent: this }).shares;
+            : new VirtualAddress(`${clusterName}-address`, { address, machines, httpProxy }, { parent: this }).shares;
     }
 }
 

@@ -122,7 +122,13 @@ describe("the scripts of the program", () => {
     });
 
     it("are all files of the folder, with the commands that they install", () => {
-        const used = new Set(["prelude.sh", "etcd-snapshot.sh", "keeps-its-name.sh", ...scriptFiles().flat()]);
+        const used = new Set([
+            "prelude.sh",
+            "http-proxy.sh",
+            "etcd-snapshot.sh",
+            "keeps-its-name.sh",
+            ...scriptFiles().flat(),
+        ]);
 
         assert.deepEqual([...used].sort(), scriptNames().sort());
     });

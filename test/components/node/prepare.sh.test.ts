@@ -27,6 +27,7 @@ const values = {
     KUBERNETES_VERSION: "1.37.1",
     PAUSE_IMAGE: "registry.k8s.io/pause:3.10.2",
     CONTAINERD_SETTINGS: [],
+    CONTAINERD_ENVIRONMENT: "",
     REGISTRIES: [],
     REGISTRY_HOSTS: [],
     RENEWAL: "",

@@ -99,6 +99,7 @@ describe("settle.sh", () => {
             FILE_MODES: ["0600"],
             FILE_CONTENTS: ["a key"],
             CONTAINERD_SETTINGS: [],
+            CONTAINERD_ENVIRONMENT: "",
             REGISTRIES: ["docker.io"],
             REGISTRY_HOSTS: ["a mirror"],
         });

@@ -32,7 +32,7 @@ describe("userDataOf", () => {
         const compressed = await userData();
 
         assert.match(gunzipSync(compressed).toString(), /^#!\/usr\/bin\/env bash\nNODE='gpu'\n/);
-        assert.ok(compressed.length < 13_500, `${compressed.length} bytes`);
+        assert.ok(compressed.length < 13_600, `${compressed.length} bytes`);
     });
 
     it("leaves out no line of a text in a script, as it leaves out comments", () => {

@@ -13,9 +13,11 @@ const script = new Script(
 
 describe("settings of containerd on a machine", () => {
     let node: FakeNode;
+    let environment: string;
 
     beforeEach(() => {
         node = fakeNode();
+        environment = "";
         node.socket("/run/containerd/containerd.sock");
         node.write("/usr/local/bin/containerd", "", 0o755);
         node.write("/usr/local/lib/pulumi-kubeadm/containerd", "site/containerd\n");
@@ -108,6 +110,22 @@ describe("settings of containerd on a machine", () => {
         assert.equal(node.calls("systemctl restart containerd").length, restarts + 1);
     });
 
+    it("have a proxy for root alone, with one restart when it comes, changes or goes", () => {
+        const unit = "/etc/systemd/system/containerd.service";
+        const before = node.read(unit);
+        const restartsWith = (text: string): number => {
+            environment = text;
+            assert.equal(install().stderr, "");
+            return node.calls("systemctl restart containerd").length - 1;
+        };
+
+        assert.deepEqual(["HTTP_PROXY=a", "HTTP_PROXY=a", "HTTP_PROXY=b"].map(restartsWith), [1, 1, 2]);
+        assert.deepEqual(settings(), { [`${folder}/environment`]: "HTTP_PROXY=b\n" });
+        assert.equal(node.mode(`${folder}/environment`), "600");
+        assert.match(node.read(unit), /^EnvironmentFile=.*pulumi-kubeadm\/environment$/m);
+        assert.deepEqual([restartsWith(""), settings(), node.read(unit)], [3, {}, before]);
+    });
+
     function install(...texts: readonly string[]): Run {
         return node.run(
             { render: (values) => `${script.render(values)}\ninstall_containerd\n` },
@@ -120,6 +138,7 @@ describe("settings of containerd on a machine", () => {
                 REGISTRIES: [],
                 REGISTRY_HOSTS: [],
                 ...containerdValues(...texts),
+                CONTAINERD_ENVIRONMENT: environment,
             },
         );
     }

@@ -91,6 +91,7 @@ function values(mirror: string) {
         MIRROR: mirror,
         PAUSE_IMAGE: "registry.k8s.io/pause:3.10.1",
         CONTAINERD_SETTINGS: [],
+        CONTAINERD_ENVIRONMENT: "",
         REGISTRIES: [],
         REGISTRY_HOSTS: [],
     };

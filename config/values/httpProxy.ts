@@ -1,0 +1,38 @@
+import { unescape } from "node:querystring";
+import { IPv4 } from "ipaddr.js";
+import { isHost } from "../../base/names";
+import { host, type Reader, textList } from "./readers";
+
+/** The URL of a proxy as all programs read it alike: with scheme and port, and its login encoded. No error shows the login. */
+export const httpProxy: Reader<string> = (value) => {
+    const given = typeof value === "string" ? value.trim() : "";
+    const [, scheme = "http", login, place = ""] = /^(?:(\w+):\/\/)?(?:(.*)@)?(.*?)\/?$/s.exec(given) ?? [];
+    const protocol = scheme.toLowerCase();
+    const [, name = "", port = protocol === "https" ? "443" : "80"] = /^([^:]+)(?::(\d+))?$/.exec(host(place)) ?? [];
+    if (!["http", "https"].includes(protocol) || !isHost(name) || Number(port) < 1 || Number(port) > 65535) {
+        throw new Error(
+            "it is not the URL of an HTTP proxy; for example http://proxy.example.com:3128 or " +
+                "http://USER:PASSWORD@proxy.example.com:3128",
+        );
+    }
+    return `${protocol}://${login === undefined ? "" : `${encoded(login)}@`}${name}:${port}`;
+};
+
+/** Names, addresses and networks, in the form that curl, apt and containerd have in common. */
+export const noProxy: Reader<readonly string[]> = (value) =>
+    textList(value)
+        .filter((entry) => entry !== "")
+        .map(exception);
+
+function exception(given: string): string {
+    const entry = host(given).replace(/^\*?\.|(?<=^[^:]+):\d+$/g, "");
+    if (!isHost(entry) && !IPv4.isValidCIDRFourPartDecimal(entry) && entry !== "::1") {
+        throw new Error(`"${given}" is not a name, an address or a CIDR; for example example.com or 10.0.0.0/8`);
+    }
+    return entry;
+}
+
+function encoded(login: string): string {
+    const [user = "", ...password] = login.split(":");
+    return [user, password.join(":")].map((part) => encodeURIComponent(unescape(part))).join(":");
+}

@@ -1,0 +1,52 @@
+import assert from "node:assert/strict";
+import { gunzipSync } from "node:zlib";
+import { throughProxy } from "../../../components/machine/httpProxy";
+import { Script } from "../../../components/machine/script";
+import { bastionKeyOf } from "../../support/awsOutputs";
+import { fakeNode } from "../../support/fakeNode";
+import { hostsOf } from "../../support/hosts";
+import { mockCluster } from "../../support/mockCluster";
+
+const httpProxy = "http://me:sesame@proxy:3128";
+
+describe("a proxy", () => {
+    it("is given to each step that downloads, and its login to no description", async () => {
+        const engine = await mockCluster({ httpProxy, etcd: "external", etcdNodes: 1 });
+
+        const resources = await engine.resources();
+
+        const withProxy = resources.filter(({ inputs }) => String(inputs.stdin).includes(`PROXY_URL='${httpProxy}'`));
+        const downloading = resources.filter(({ inputs }) => /^fetch\(\)|apt-get/m.test(String(inputs.stdin)));
+        assert.deepEqual(withProxy, downloading);
+        assert.equal(withProxy.length, 10);
+        assert.doesNotMatch(JSON.stringify(resources.map(({ inputs }) => ({ ...inputs, stdin: "" }))), /sesame/);
+        assert.match(JSON.stringify((await engine.resource("worker-1")).inputs.httpProxy), /http:\/\/…@proxy:3128/);
+    });
+
+    it("is given to keepalived's step, and to containerd with the endpoint and the node as exceptions", async () => {
+        const hosts = hostsOf(["load-balancer", "load-balancer-2", "control-plane-1", "worker-1"]);
+        const onHosts = { platform: "hosts", hosts, hostsKey: bastionKeyOf("none"), virtualAddress: "10.0.0.99" };
+        const engine = await mockCluster({ httpProxy, ...onHosts });
+        const stdin = async (step: string) => String((await engine.resource(step)).inputs.stdin);
+
+        const [, packed = ""] = /^CLAIM='(.*)'$/m.exec(await stdin("load-balancer-address")) ?? [];
+
+        assert.match(gunzipSync(Buffer.from(packed, "base64")).toString(), /^PROXY_URL=/m);
+        assert.match(await stdin("worker-1-settle"), /^NO_PROXY="localhost,.*,10\.0\.0\.99,10\.0\.0\.4"'$/m);
+    });
+
+    it("reaches curl and apt, and neither kubeadm nor a command line", () => {
+        const node = fakeNode();
+        const programs = ["curl", "apt-get", "kubeadm"];
+        programs.forEach((program) => {
+            node.stub(program, 'echo "$line" $http_proxy $https_proxy $no_proxy');
+        });
+        const step = { script: new Script("components/machine/parts/drift.sh"), values: { NODE: "worker-1" } };
+        const { script, values } = throughProxy({ url: httpProxy, exceptions: ["a", "b"] }, step);
+
+        const text = [script.render(values as Record<string, string>), ...programs].join("\n");
+
+        const seen = `${httpProxy} ${httpProxy} a,b`;
+        assert.equal(node.run({ render: () => text }, {}).stdout, `curl ${seen}\napt-get ${seen}\nkubeadm\n`);
+    });
+});
