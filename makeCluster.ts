@@ -12,6 +12,7 @@ import { checkSnapshot, noSnapshot } from "./components/etcd/snapshotFile";
 import type { MachineRecords, Platform } from "./components/platforms/platform";
 import { endpointForNodes } from "./components/platforms/platforms";
 import type { ClusterConfig } from "./config/clusterConfig";
+import { checkMirrors } from "./mirror/check";
 
 export interface ClusterRequest {
     readonly config: ClusterConfig;
@@ -44,6 +45,7 @@ export async function makeCluster({ config, last, createPlatform, within }: Clus
     const stepsAtOnce = Number(process.env["PULUMI_NODEJS_PARALLEL"]) || Infinity;
     throwAll("this change", [...snapshot.problems, ...refusals(last.facts, after, stepsAtOnce)]);
     await tell(before, after);
+    await tellOfMirrors(config);
 
     const { origin } = after.restore;
     const { prefix = "", ...opts } = within ?? {};
@@ -78,6 +80,17 @@ export async function makeCluster({ config, last, createPlatform, within }: Clus
 /** Says what the update means for nodes that run, which a preview's fields do not tell. */
 async function tell(before: ClusterFacts | undefined, after: ClusterFacts): Promise<void> {
     for (const line of before === undefined ? [] : changeEffects(before, after)) {
+        await pulumi.log.info(line);
+    }
+}
+
+/** Refuses nothing: machines may have what is missing already, or get an image from its own registry. */
+async function tellOfMirrors(config: ClusterConfig): Promise<void> {
+    const { missing, unchecked } = await checkMirrors(config);
+    for (const line of missing) {
+        await pulumi.log.warn(line);
+    }
+    for (const line of unchecked) {
         await pulumi.log.info(line);
     }
 }

@@ -8,7 +8,7 @@ export interface Review {
     readonly stack: string;
     /** Lines of what stands against it; with any of them nothing happens. */
     readonly refused: readonly string[];
-    /** What the stack's own rules advise. */
+    /** What the stack's own rules advise, and what its mirrors lack. */
     readonly advice: readonly string[];
     readonly happens: readonly Happening[];
     readonly documents: readonly DocumentChange[];
@@ -23,7 +23,7 @@ const noChange = ["same", "read", "refresh"];
 
 export function reviewOf(stack: string, preview: Preview): Review {
     const refused = [...refusals(preview), ...saidBy(preview, "mandatory")];
-    const advice = saidBy(preview, "advisory");
+    const advice = [...saidBy(preview, "advisory"), ...saidOfMirrors(preview)];
     if (refused.length > 0) {
         return { stack, refused, advice, happens: [], documents: [], steps: [], checksums: {} };
     }
@@ -50,4 +50,10 @@ function saidBy({ violations = [] }: Preview, level: string): string[] {
     return violations
         .filter(({ enforcementLevel }) => enforcementLevel === level)
         .map(({ policyName, message }) => `${policyName}: ${message.trim().split("\n").slice(1).join(" ")}`);
+}
+
+function saidOfMirrors({ diagnostics }: Preview): string[] {
+    return diagnostics.flatMap(
+        ({ message }) => /^(?:warning: )?((?:mirror|registryMirrors): .*)/.exec(message)?.[1] ?? [],
+    );
 }

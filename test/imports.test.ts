@@ -4,7 +4,18 @@ import { dirname, join } from "node:path";
 
 /** The program from its beginning to what all of it stands on: each place imports only itself and what comes after it. */
 const clusterRooms = ["cluster", "node", "etcd", "loadBalancer", "addons", "pki"].map((room) => `components/${room}/`);
-const above = ["index.ts", "reboot/", "cis/", "status/", "component/", "makeCluster.ts", "config.ts", "changes/"];
+const above = [
+    "index.ts",
+    "reboot/",
+    "cis/",
+    "mirror/main.ts",
+    "status/",
+    "component/",
+    "makeCluster.ts",
+    "mirror/",
+    "config.ts",
+    "changes/",
+];
 const order = [...above, ...clusterRooms, "components/platforms/", "config/", "components/machine/", "base/"];
 
 const platformFolder = /^components\/platforms\/(\w+)\//;
@@ -30,7 +41,7 @@ function importsOf(file: string): string[] {
 
 describe("imports", () => {
     it("go one way, from the program to its base, and to platforms through two doors", () => {
-        const places = ["changes", "component", "components", "config", "base", "status", "reboot", "cis"];
+        const places = ["changes", "component", "components", "config", "base", "status", "reboot", "cis", "mirror"];
         const found = places.flatMap((place) =>
             readdirSync(place, { recursive: true, encoding: "utf8" }).map((file) => join(place, file)),
         );

@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { Architecture } from "../../base/software";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import type { PlatformTraits } from "../../config/platformTraits";
 import type { MachineRecords, Platform } from "./platform";
@@ -17,6 +18,10 @@ export interface PlatformDefinition extends PlatformTraits {
     readonly changes: (before: PlatformFacts, after: PlatformFacts, replaced: readonly string[]) => PlatformChanges;
     /** Hosts of machines whose names do not say them, from those of the last update. */
     readonly assignHosts: (nodes: readonly string[], before: MachineRecords["hosts"]) => MachineRecords["hosts"];
+    /** Whether it gives its machines a folder with all software. @default false */
+    readonly bringsMirror?: boolean;
+    /** What mirrors need for it, beside the software of every cluster. @default nothing */
+    readonly software?: (config: ClusterConfig) => PlatformSoftware;
     /** The machines, made after the cluster's data. */
     readonly create: (
         config: ClusterConfig,
@@ -24,6 +29,14 @@ export interface PlatformDefinition extends PlatformTraits {
         records: MachineRecords,
         data: pulumi.Resource,
     ) => Platform | Promise<Platform>;
+}
+
+/** What the machines of a platform are, and what else they fetch. */
+export interface PlatformSoftware {
+    readonly architecture: Architecture;
+    readonly images: readonly string[];
+    /** As scripts take them. */
+    readonly downloads: readonly string[];
 }
 
 /** What each platform may say of its machines. */

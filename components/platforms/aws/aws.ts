@@ -1,5 +1,8 @@
 import { bastion } from "../../../base/machinesInFront";
 import type { PlatformDefinition } from "../platformDefinition";
+import { cloudControllerImage } from "./cloudController";
+import { ebsImages } from "./ebsPods";
+import { ecrCredentialProvider } from "./ecr";
 import { awsChanges, awsFacts } from "./facts";
 import { awsRules } from "./rules";
 
@@ -18,6 +21,14 @@ export const aws: PlatformDefinition = {
     facts: awsFacts,
     changes: awsChanges,
     assignHosts: () => ({}),
+    software: ({ awsArchitecture, awsAddons, kubernetesVersion }) => ({
+        architecture: awsArchitecture,
+        images: [
+            ...(awsAddons.includes("cloud-controller") ? [cloudControllerImage(kubernetesVersion)] : []),
+            ...(awsAddons.includes("ebs-csi") ? Object.values(ebsImages) : []),
+        ],
+        downloads: awsAddons.includes("ecr") ? ecrCredentialProvider.downloads : [],
+    }),
     create: (...args) => {
         // The SDK of AWS is large, and who does not use it does not load it. Pulumi runs the program as CommonJS.
         // eslint-disable-next-line @typescript-eslint/no-require-imports

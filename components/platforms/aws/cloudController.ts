@@ -109,7 +109,7 @@ function podSpec({ clusterName, kubernetesVersion }: CloudControllerArgs): Recor
         containers: [
             {
                 name: "aws-cloud-controller-manager",
-                image: imageOf(kubernetesVersion),
+                image: cloudControllerImage(kubernetesVersion),
                 args: [
                     "--v=2",
                     "--cloud-provider=aws",
@@ -125,7 +125,8 @@ function podSpec({ clusterName, kubernetesVersion }: CloudControllerArgs): Recor
     };
 }
 
-function imageOf(kubernetesVersion: string): string {
+/** The image that goes with a version of Kubernetes. */
+export function cloudControllerImage(kubernetesVersion: string): string {
     const tag = tags[kubernetesVersion.split(".", 2).join(".")];
     if (tag === undefined) {
         throw new Error(`no cloud controller manager is known for Kubernetes ${kubernetesVersion}`);

@@ -10,7 +10,7 @@ export interface EbsArgs {
 }
 
 /** AWS' EBS CSI driver, with the sidecars that its release was tested with. Digests are those of all architectures. */
-const ebsImages = {
+export const ebsImages = {
     driver:
         "registry.k8s.io/provider-aws/aws-ebs-csi-driver:v1.63.1" +
         "@sha256:150de06f37bd1bc2ae09e311029edb4a14889b215f59ca3d4ba4e37f4668e867",

@@ -20,6 +20,7 @@ export const local: PlatformDefinition = {
     facts: localFacts,
     changes: localChanges,
     assignHosts,
+    bringsMirror: true,
     create: (...args) => {
         // Who only reads the configuration loads no SDK.
         // eslint-disable-next-line @typescript-eslint/no-require-imports

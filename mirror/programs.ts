@@ -1,0 +1,43 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtemp, open, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+
+/** Where a program reads the secret that `run` gives it. */
+export const secretFile = "/dev/fd/3";
+
+/** The output of a program, or an error with its last words. Its secret is in a file without a name, which no kill leaves. */
+export function run(program: string, args: readonly string[], secret: string): Promise<string> {
+    return withFolder(async (folder) => {
+        const path = join(folder, "secret");
+        const file = await open(path, "w+", 0o600);
+        try {
+            await rm(path);
+            await file.write(secret, 0);
+            const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe", file.fd] });
+            const outputs = Promise.all(
+                [child.stdout, child.stderr].flatMap((each) => (each === null ? [] : [text(each)])),
+            );
+            await once(child, "close").catch(() => Promise.reject(new Error(`${program} cannot be run; install it`)));
+            const [output = "", words = ""] = await outputs;
+            if (child.exitCode !== 0) {
+                throw new Error(/^curl: .*/m.exec(words)?.[0] ?? words.trim().split("\n").at(-1));
+            }
+            return output;
+        } finally {
+            await file.close();
+        }
+    });
+}
+
+/** Has a private folder while it is used. */
+export async function withFolder<T>(use: (folder: string) => Promise<T>): Promise<T> {
+    const folder = await mkdtemp(join(tmpdir(), "pulumi-kubeadm-"));
+    try {
+        return await use(folder);
+    } finally {
+        await rm(folder, { recursive: true });
+    }
+}
