@@ -159,8 +159,17 @@ config:
     default:
       every: 6h
       keep: 28
+  etcdSnapshotsLogin:
+    description: accessKeyId and secretAccessKey with which machines write snapshots to S3; for example by pulumi config set --secret etcdSnapshotsLogin
+    default: ""
+  etcdSnapshotsReadLogin:
+    description: The login with which this computer reads snapshots in S3; for example by pulumi config set --secret etcdSnapshotsReadLogin
+    default: ""
+  etcdSnapshotsKey:
+    description: 64 hexadecimal digits that encrypt snapshots in S3; for example by pulumi config set --secret etcdSnapshotsKey
+    default: ""
   restoreFrom:
-    description: Path of a snapshot of etcd on this computer; for example .state/dev/backups/etcd-20261121T130049Z-manual.db
+    description: Path of a snapshot of etcd on this computer, or its s3:// URL; for example .state/dev/backups/etcd-20261121T130049Z-manual.db
     default: ""
   mirror:
     description: https://, http:// or file:// URL that stands for all download sites; on platform local it is what npm start downloads from; for example https://mirror.example.com

@@ -26,7 +26,7 @@ import { nodeListRules, poolRules } from "./config/rules/poolRules";
 import { registryLoginRules } from "./config/rules/registryLogins";
 import { registryCaRules, registryMirrorRules } from "./config/rules/registryMirrors";
 import { renewalRules } from "./config/rules/renewal";
-import { snapshotRules } from "./config/rules/snapshots";
+import { bucketRules, snapshotRules } from "./config/rules/snapshots";
 import { staticPodRules } from "./config/rules/staticPods";
 import { sysctlRules } from "./config/rules/sysctls";
 import { versionRules } from "./config/rules/version";
@@ -63,6 +63,7 @@ const rules: readonly Rule[] = [
     haproxyRules,
     renewalRules,
     snapshotRules,
+    bucketRules,
 ];
 
 /** Reads the configuration of the stack; throws one error that names all of its problems. */

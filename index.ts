@@ -1,5 +1,7 @@
+import * as pulumi from "@pulumi/pulumi";
 import { leaveOutCallSites } from "./base/stackTraces";
 import { lastOutputsOfStack } from "./changes/lastOutputs";
+import { accessOf } from "./components/etcd/s3/bucket";
 import { createPlatform } from "./components/platforms/platforms";
 import { readConfig } from "./config";
 import { makeCluster } from "./makeCluster";
@@ -19,7 +21,7 @@ export = async () => {
     }
     const config = readConfig();
     const last = await lastOutputsOfStack();
-    const { cluster, platform, facts } = await makeCluster({ config, last, createPlatform });
+    const { cluster, platform, facts, keyOutput } = await makeCluster({ config, last, createPlatform });
     return {
         facts,
         kubeconfig: cluster.kubeconfig,
@@ -32,5 +34,7 @@ export = async () => {
         ...(platform.adminKey === undefined ? {} : { adminKey: platform.adminKey }),
         knownHosts: platform.knownHosts,
         sshCommands: cluster.sshCommands,
+        ...keyOutput,
+        ...(config.etcdSnapshots.to === undefined ? {} : { etcdSnapshotsBucket: pulumi.secret(accessOf(config)) }),
     };
 };

@@ -8,7 +8,8 @@ import { asksForRestore, neverRestored } from "./changes/restores";
 import { refusals } from "./changes/updateRules";
 import { Cluster } from "./components/cluster/cluster";
 import { clusterData } from "./components/cluster/restore";
-import { checkSnapshot, noSnapshot } from "./components/etcd/snapshotFile";
+import { noSnapshot } from "./components/etcd/snapshotFile";
+import { snapshotToRestore } from "./components/etcd/snapshotToRestore";
 import type { MachineRecords, Platform } from "./components/platforms/platform";
 import { endpointForNodes } from "./components/platforms/platforms";
 import type { ClusterConfig } from "./config/clusterConfig";
@@ -32,6 +33,8 @@ export interface MadeCluster {
     readonly platform: Platform;
     /** Whether an update before this one completed it. */
     readonly isKnown: boolean;
+    /** The output with the key of snapshots in S3, if any were ever sent: they outlive the setting. Secret. */
+    readonly keyOutput: { readonly etcdSnapshotsKey?: pulumi.Output<string> };
     /** What the next update needs to know. A failed update never says it, and leaves what was said before. */
     readonly facts: pulumi.Output<ClusterFacts>;
 }
@@ -40,7 +43,7 @@ export interface MadeCluster {
 export async function makeCluster({ config, last, createPlatform, within }: ClusterRequest): Promise<MadeCluster> {
     const before = recorded(last.facts);
     const asked = asksForRestore(before?.restore ?? neverRestored, config.restoreFrom ?? "");
-    const snapshot = asked ? await checkSnapshot(config.restoreFrom ?? "") : noSnapshot;
+    const snapshot = asked ? await snapshotToRestore(config, last.etcdSnapshotsKey) : noSnapshot;
     const after = facts(config, endpointForNodes(config), rememberedOf(config, before, last, snapshot));
     const stepsAtOnce = Number(process.env["PULUMI_NODEJS_PARALLEL"]) || Infinity;
     throwAll("this change", [...snapshot.problems, ...refusals(last.facts, after, stepsAtOnce)]);
@@ -69,9 +72,11 @@ export async function makeCluster({ config, last, createPlatform, within }: Clus
         },
         opts,
     );
+    const key = cluster.etcdSnapshotsKey ?? last.etcdSnapshotsKey;
     return {
         cluster,
         platform,
+        keyOutput: key === undefined ? {} : { etcdSnapshotsKey: pulumi.secret(key) },
         isKnown: before !== undefined,
         facts: pulumi.all([cluster.admissions, cluster.completed]).apply(([admissions]) => ({ ...after, admissions })),
     };

@@ -10,6 +10,7 @@ import { neverRestored, restoreAfter } from "./restores";
 /** Outputs of a stack that its next update reads. */
 export interface LastOutputs {
     readonly facts?: unknown;
+    readonly etcdSnapshotsKey?: string;
     readonly certificatesEnd?: Readonly<Record<string, string>>;
 }
 

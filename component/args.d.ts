@@ -199,13 +199,25 @@ export interface KubeadmClusterArgs {
     renewCertificatesBefore?: pulumi.Input<number>;
     /**
      * Snapshots of etcd on each of its members: `every` 5m to 24h or `never`, and how many of all kinds it keeps,
-     * 1 to 1000.
+     * 1 to 1000. `to`, `endpoint`, `region` and `ca` send them to S3.
      * @default {every: 6h, keep: 28}
      */
     etcdSnapshots?: pulumi.Input<Record<string, any>>;
     /**
-     * Path of a snapshot of etcd on this computer. Setting it rebuilds all machines once, with that snapshot as
-     * the cluster's data.
+     * `accessKeyId` and `secretAccessKey` with which machines write snapshots to S3.
+     */
+    etcdSnapshotsLogin?: pulumi.Input<Record<string, any>>;
+    /**
+     * The login with which this computer reads snapshots in S3. No machine gets it.
+     */
+    etcdSnapshotsReadLogin?: pulumi.Input<Record<string, any>>;
+    /**
+     * 64 hexadecimal digits that encrypt snapshots in S3.
+     */
+    etcdSnapshotsKey?: pulumi.Input<string>;
+    /**
+     * Path of a snapshot of etcd on this computer, or its `s3://` URL. Setting it rebuilds all machines once, with
+     * that snapshot as the cluster's data.
      */
     restoreFrom?: pulumi.Input<string>;
     /**

@@ -33,6 +33,7 @@ export function configOf(name: string, args: Args, before?: ClusterFacts): Clust
         clusterName: name,
         ...known,
         ...(pulumi.isUnknown(args["hostsKey"]) ? { hostsKey: standInKey } : {}),
+        ...(pulumi.containsUnknowns(args["etcdSnapshotsLogin"]) ? { etcdSnapshotsLogin: standInLogin } : {}),
         ...(pulumi.isUnknown(args["controlPlaneEndpoint"])
             ? { controlPlaneEndpoint: before?.controlPlaneEndpoint ?? "known-by-the-update.invalid" }
             : {}),
@@ -48,6 +49,7 @@ export function configOf(name: string, args: Args, before?: ClusterFacts): Clust
     );
 }
 
+const standInLogin = { accessKeyId: "known by the update", secretAccessKey: "known by the update" };
 const standInKey = "-----BEGIN PRIVATE KEY-----\nknown by the update\n-----END PRIVATE KEY-----\n";
 
 /** Machines whose address or host key is not known yet are new ones; their address is the one from before, or none that exists. */

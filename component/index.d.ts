@@ -24,6 +24,8 @@ export declare class KubeadmCluster extends pulumi.ComponentResource {
     readonly nodes: pulumi.Output<KubeadmNode[]>;
     /** By control plane, the first day on which a certificate of it ends. */
     readonly certificatesEnd: pulumi.Output<Record<string, string>>;
+    /** Opens the snapshots of etcd in S3; empty where none were sent. Secret. */
+    readonly etcdSnapshotsKey: pulumi.Output<string>;
 
     constructor(name: string, args: KubeadmClusterArgs, opts?: pulumi.ComponentResourceOptions);
 }

@@ -23,6 +23,7 @@ interface ClusterData extends Pick<
     Cluster,
     "kubeconfig" | "controlPlaneEndpoint" | "caCertificate" | "caCertHash" | "nodes" | "certificatesEnd"
 > {
+    readonly etcdSnapshotsKey: pulumi.Output<string>;
     /** What the next update needs to know. */
     readonly facts: pulumi.Output<ClusterFacts>;
 }
@@ -36,6 +37,7 @@ export class KubeadmCluster extends pulumi.ComponentResource<ClusterData> {
     readonly caCertHash: pulumi.Output<string>;
     readonly nodes: pulumi.Output<NodeFacts[]>;
     readonly certificatesEnd: pulumi.Output<Record<string, string>>;
+    readonly etcdSnapshotsKey: pulumi.Output<string>;
 
     constructor(
         private readonly name: string,
@@ -53,6 +55,7 @@ export class KubeadmCluster extends pulumi.ComponentResource<ClusterData> {
         this.caCertHash = outputOf("caCertHash");
         this.nodes = outputOf("nodes");
         this.certificatesEnd = outputOf("certificatesEnd");
+        this.etcdSnapshotsKey = outputOf("etcdSnapshotsKey");
     }
 
     protected override async initialize(): Promise<ClusterData> {
@@ -62,7 +65,7 @@ export class KubeadmCluster extends pulumi.ComponentResource<ClusterData> {
         const args = await opened(this.args);
         const config = configOf(this.name, isMap(args) ? args : {}, recorded(last.facts));
         const within = { parent: this, prefix: `${this.name}-` };
-        const { cluster, isKnown, facts } = await makeCluster({
+        const { cluster, isKnown, facts, keyOutput } = await makeCluster({
             config,
             last,
             within,
@@ -76,8 +79,8 @@ export class KubeadmCluster extends pulumi.ComponentResource<ClusterData> {
         const answers = isKnown ? cluster.completed : cluster.joined;
         const kubeconfig = pulumi.all([cluster.kubeconfig, answers]).apply(([text]) => text);
         const outputs = { kubeconfig, controlPlaneEndpoint, caCertificate, caCertHash, nodes, certificatesEnd, facts };
-        this.registerOutputs(outputs);
-        return outputs;
+        this.registerOutputs({ ...outputs, ...keyOutput });
+        return { ...outputs, etcdSnapshotsKey: pulumi.output(""), ...keyOutput };
     }
 
     /** The machines with what is known of them only when they are made. */

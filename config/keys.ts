@@ -28,7 +28,8 @@ import {
 import { registryCas } from "./values/registryCas";
 import { registryLogins } from "./values/registryLogins";
 import { registryMirrors } from "./values/registryMirrors";
-import { etcdSnapshots } from "./values/snapshots";
+import { isInS3, s3Login, s3Url } from "./values/s3";
+import { etcdSnapshots, snapshotsKey } from "./values/snapshots";
 import { extraEnvs, extraVolumes } from "./values/staticPods";
 
 /** The keys that concern clusters on every platform. */
@@ -307,16 +308,22 @@ export const clusterKeys = {
     renewCertificatesBefore: { type: "number", read: wholeNumber, default: 90 },
     /**
      * Snapshots of etcd on each of its members: `every` 5m to 24h or `never`, and how many of all kinds it keeps, 1 to
-     * 1000. See [snapshots](tasks/backup-and-restore.md).
+     * 1000. See [snapshots](tasks/backup-and-restore.md). `to`, `endpoint`, `region` and `ca` send them [to S3](tasks/s3.md).
      */
     etcdSnapshots: { type: "map", read: etcdSnapshots, default: etcdSnapshots({}) },
+    /** `accessKeyId` and `secretAccessKey` with which machines write snapshots to S3. */
+    etcdSnapshotsLogin: { type: "map", read: s3Login, absent: "their role on AWS", secret: true },
+    /** The login with which this computer reads snapshots in S3. No machine gets it. */
+    etcdSnapshotsReadLogin: { type: "map", read: s3Login, absent: "`etcdSnapshotsLogin`, else yours", secret: true },
+    /** 64 hexadecimal digits that encrypt snapshots in S3. */
+    etcdSnapshotsKey: { type: "text", read: snapshotsKey, absent: "a key of the stack", secret: true },
     /**
-     * Path of a snapshot of etcd on this computer. Setting it rebuilds all machines once, with that snapshot as the
-     * cluster's data.
+     * Path of a snapshot of etcd on this computer, or its `s3://` URL. Setting it rebuilds all machines once, with that
+     * snapshot as the cluster's data.
      */
     restoreFrom: {
         type: "path",
-        read: pathHere,
+        read: (value) => (isInS3(text(value)) ? s3Url(value) : pathHere(value)),
         absent: "none",
         example: ".state/dev/backups/etcd-20261121T130049Z-manual.db",
     },

@@ -12,6 +12,8 @@ export interface PlatformTraits {
     readonly clears: boolean;
     /** Whether it makes instances that join by themselves. */
     readonly autoscales: boolean;
+    /** Whether its machines have roles of IAM, and a region of AWS. @default false */
+    readonly hasRolesOfAws?: boolean;
     /** How many letters the name of a node has more than that of its place. */
     readonly nodeNameSuffix: number;
 }

@@ -40,6 +40,7 @@ export function happenings(preview: Preview): Happening[] {
             ...group(nodes, "create", "new in the cluster"),
             ...(isOnAll(told) ? [] : repeatedSteps(preview.steps, told)),
         ]),
+        ...(isOnAll(told) ? [] : uploadChanges(preview.steps)),
         ...addonChanges(preview.steps),
         ...cloudChanges(preview.steps),
         ...group(nodes, "delete", "is drained and leaves the cluster, and what its disks hold is lost", true),
@@ -127,6 +128,18 @@ function isRun({ op, newState }: Step): boolean {
 }
 
 const doesNothing = "cat >/dev/null";
+
+/** Machines that begin or cease to send their snapshots to S3, or do so with other settings. */
+function uploadChanges(steps: readonly Step[]): Happening[] {
+    const uploads = steps
+        .filter((step) => typeOf(parentOf(step)) === "kubeadm:index:SnapshotUploads")
+        .map((step) => ({ ...step, urn: step.urn.replace(/-upload$/, "") }));
+    return [
+        ...group(uploads, "create", "sends its snapshots of etcd to S3, the first one now"),
+        ...group(uploads, "update", "sends its snapshots of etcd to S3 with other settings, the first one now"),
+        ...group(uploads, "delete", "sends no more snapshots of etcd to S3; those that are there stay"),
+    ];
+}
 
 /** Stands for what runs in the cluster on whichever node. */
 export const cluster = "the cluster";

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Takes a snapshot of etcd on a machine with a healthy member and fetches it to .state/<stack>/backups, checked. With --list:
-# what is there; with one of these of a machine: fetches it.
+# what is there; with one of these: fetches it; with --prove [SNAPSHOT] [kubectl ARGUMENT...]: restores it on trial.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
@@ -8,21 +8,61 @@ source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 readonly backups=$STATE/backups
 readonly on_machines=/var/lib/pulumi-kubeadm/etcd-snapshots
 readonly take=/usr/local/lib/pulumi-kubeadm/etcd-snapshot
+readonly upload=/usr/local/lib/pulumi-kubeadm/etcd-upload
 # A member tells it by itself. The sudo of some systems leaves out the folder of etcdctl.
 readonly print_revision="PATH=/usr/local/bin:\$PATH; set -o allexport -o pipefail; source $take.conf
   etcdctl endpoint status --write-out fields | sed --quiet 's/^\"Revision\" : //p' | grep ."
 
 main() {
-  local members
+  local outputs members bucket
   use_cluster
   # Another computer may have replaced machines since this one last wrote their keys.
-  members=$(write_files | machines_of etcd) ||
+  if ! outputs=$(write_files) || ! members=$(printf %s "$outputs" | machines_of etcd); then
     refuse "which machines have a member of etcd could not be read from the stack's outputs; see above"
+  fi
+  cd "$project"
+  bucket=$(output etcdSnapshotsBucket.to)
   case ${1:-} in
   "") back_up ;;
   --list) list ;;
+  --prove) prove "${@:2}" ;;
+  *) fetch_named "$1" ;;
+  esac
+}
+
+output() {
+  printf %s "$outputs" | output_of "$1"
+}
+
+# in_s3 [URL]: lists the snapshots there, or fetches one.
+in_s3() {
+  "$scripts/install-node-modules.sh" >&2
+  printf %s "$outputs" | node --import tsx backup/main.ts "$STACK" "$@"
+}
+
+# Where snapshots go to S3, the newest there is the one that outlives the machines.
+prove() {
+  local name="" file
+  [[ ${1:-kubectl} == kubectl ]] || { name=$1 && shift; }
+  [[ ${1:-kubectl} == kubectl ]] || refuse "$1 is not known; use npm run backup -- --prove [SNAPSHOT] [kubectl ARGUMENT...]"
+  [[ -n $name ]] || name=$(if [[ -n $bucket ]]; then in_s3; else list; fi | newest)
+  [[ -n $name ]] || refuse "there is no snapshot${bucket:+ in $bucket}; npm run backup takes one"
+  file=$name
+  [[ -f $file ]] || file=$(fetch_named "$name")
+  echo "restoring $name on trial"
+  backup/prove.sh "$file" "$(output facts.kubernetesVersion)" "$(output facts.serviceSubnet)" "${@:2}"
+}
+
+# Of the lines of a list, the first snapshot with the latest time in its name.
+newest() {
+  awk '{ name = $2; sub(/.*\//, "", name) } name ~ /^etcd-[0-9]+T/ && name > latest { latest = name; found = $2 } END { print found }'
+}
+
+fetch_named() {
+  case $1 in
+  s3://*) in_s3 "$1" ;;
   *:"$on_machines"/etcd-*.db) fetch_listed "${1%%:*}" "${1#*:}" ;;
-  *) refuse "$1 is not known; use npm run backup, npm run backup -- --list, or what that names on a machine" ;;
+  *) refuse "$1 is not known; use npm run backup, npm run backup -- --prove, npm run backup -- --list, or what that names on a machine or in S3" ;;
   esac
 }
 
@@ -47,6 +87,8 @@ back_up() {
   fi
   read -r name login path <<<"$taken"
   fetch "$name" "$login" "$path"
+  [[ -z $bucket ]] || on_member "$login" sudo --non-interactive "$upload" "$path" </dev/null >&2 ||
+    refuse "the snapshot is on this computer, and not in $bucket"
 }
 
 # The members that answer, first the one with the latest revision.
@@ -103,7 +145,7 @@ fetch() {
   echo "${file#"$project"/}"
 }
 
-# Size and path of each snapshot: those here, then those on each machine with a member.
+# Size and path of each snapshot: those here, those on each machine with a member, and those in S3.
 list() {
   local name login
   find "$backups" -name "*.db" -printf "%10s  ${backups#"$project"/}/%P\n" 2>/dev/null | sort --key 2 || true
@@ -111,6 +153,7 @@ list() {
     on_member "$login" sudo --non-interactive find "$on_machines" -name "'*.db'" -printf "'%10s  $name:%p\n'" </dev/null | sort --key 2 ||
       echo "            $name does not answer"
   done <<<"$members"
+  [[ -z $bucket ]] || in_s3
 }
 
 main "$@"

@@ -135,15 +135,19 @@ ask_etcd() {
   fi
 }
 
-# The schedule of etcd's snapshots, how its last run ended, and the newest snapshot; nothing where none was ever taken.
+# The schedule of etcd's snapshots, how its last run ended, the newest snapshot, and how the last upload ended; nothing where
+# none was ever taken.
 report_snapshots() {
-  local unit=pulumi-kubeadm-etcd-snapshot schedule="" result="" newest
+  local unit=pulumi-kubeadm-etcd-snapshot schedule="" result="" newest upload=""
   newest=$(find /var/lib/pulumi-kubeadm/etcd-snapshots -name 'etcd-*.db' -printf '%f\n' 2>/dev/null | sort | tail -n 1) || true
   if [[ -e /etc/systemd/system/$unit.timer ]]; then
     schedule=$(systemctl show --property ActiveState "$unit.timer")
     result=$(systemctl show --property Result "$unit.service")
   fi
-  [[ -z $newest$schedule ]] || line snapshots "${schedule#*=}" "${result#*=}" "$newest"
+  if [[ -e /etc/systemd/system/pulumi-kubeadm-etcd-upload.timer ]]; then
+    upload=$(systemctl show --property Result pulumi-kubeadm-etcd-upload.service)
+  fi
+  [[ -z $newest$schedule ]] || line snapshots "${schedule#*=}" "${result#*=}" "$newest" ${upload:+"${upload#*=}"}
 }
 
 # Whether kube-proxy and flannel have their rules, in whichever way they make them, whether the cluster's DNS answers, and whether

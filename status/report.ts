@@ -51,6 +51,8 @@ export interface Snapshots {
     readonly lastRun: string;
     /** When the newest one was taken; undefined when there is none. */
     readonly newest: Date | undefined;
+    /** systemd's Result of the last upload to S3; missing where none are sent. */
+    readonly lastUpload?: string;
 }
 
 /** What a node's pods need of it. */
@@ -168,11 +170,11 @@ function endOf(content: string): Date | undefined {
 }
 
 /** The name of a snapshot has the time at which it was taken: etcd-20261121T130049Z-scheduled.db. */
-function snapshotsOf([schedule = "", lastRun = "", file = ""]: readonly string[]): Snapshots {
+function snapshotsOf([schedule = "", lastRun = "", file = "", lastUpload]: readonly string[]): Snapshots {
     const time = /^etcd-(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z-/.exec(file);
     const [year, month, day, hour, minute, second] = time?.slice(1) ?? [];
     const newest = time === null ? undefined : new Date(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`);
-    return { schedule, lastRun, newest };
+    return { schedule, lastRun, newest, ...(lastUpload === undefined ? {} : { lastUpload }) };
 }
 
 function networkOf(answers: readonly string[]): Network {

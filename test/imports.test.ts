@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 const clusterRooms = ["cluster", "node", "etcd", "loadBalancer", "addons", "pki"].map((room) => `components/${room}/`);
 const above = [
     "index.ts",
+    "backup/",
     "reboot/",
     "cis/",
     "mirror/main.ts",
@@ -41,7 +42,18 @@ function importsOf(file: string): string[] {
 
 describe("imports", () => {
     it("go one way, from the program to its base, and to platforms through two doors", () => {
-        const places = ["changes", "component", "components", "config", "base", "status", "reboot", "cis", "mirror"];
+        const places = [
+            "changes",
+            "component",
+            "components",
+            "config",
+            "base",
+            "status",
+            "backup",
+            "reboot",
+            "cis",
+            "mirror",
+        ];
         const found = places.flatMap((place) =>
             readdirSync(place, { recursive: true, encoding: "utf8" }).map((file) => join(place, file)),
         );

@@ -25,6 +25,7 @@ import { type Machine, resourceNameOf } from "../machine/machine";
 import { encryptSecrets } from "./encryptSecrets";
 import { evictions } from "./restore";
 import { type Beginning, sendSnapshot } from "../etcd/sendSnapshot";
+import { uploadSnapshots } from "./uploadSnapshots";
 import { userDataOf } from "../node/userData";
 
 export interface ClusterArgs extends Beginning {
@@ -66,6 +67,8 @@ export class Cluster extends pulumi.ComponentResource {
     readonly certificatesEnd: pulumi.Output<Record<string, string>>;
     /** How a person gets to each node, with the files that `npm start` writes. */
     readonly sshCommands: pulumi.Output<Record<string, string>>;
+    /** Opens the snapshots in S3; undefined where none are sent. Secret. */
+    readonly etcdSnapshotsKey: pulumi.Output<string> | undefined;
 
     constructor(name: string, args: ClusterArgs, opts?: pulumi.ComponentResourceOptions) {
         super("kubeadm:index:Cluster", name, {}, opts);
@@ -184,6 +187,7 @@ export class Cluster extends pulumi.ComponentResource {
 
         platform.makeSelfJoining?.((pool) => userDataOf(pool, context), members);
 
+        this.etcdSnapshotsKey = uploadSnapshots(`${name}-uploads`, { config, platform, pki, nodes }, this);
         this.kubeconfig = adminKubeconfig(config.clusterName, platform.endpoint.forOperator, pki, "admin");
         this.controlPlaneEndpoint = platform.endpoint.forNodes;
         this.caCertificate = caCertificate;

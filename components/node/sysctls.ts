@@ -1,8 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import { LocalScript } from "../machine/localScript";
-import { loginValues } from "../machine/login";
+import type { LocalScript } from "../machine/localScript";
 import { type Machine, nodeNameOf } from "../machine/machine";
-import { overSsh } from "../machine/overSsh";
+import { reversibleStep } from "../machine/overSsh";
 import type { Values } from "../machine/remoteScript";
 import { Script } from "../machine/script";
 
@@ -34,22 +33,7 @@ export function sysctlStep(
     if (Object.keys(sysctls).length === 0) {
         return [];
     }
-    const { connection, identity, resource, surges = false, isCleared = false } = machine;
-    const values = pulumi.output(sysctlValues(nodeNameOf(machine), sysctls, prepared.id));
-    const step = new LocalScript(
-        name,
-        {
-            script: overSsh,
-            values: {
-                NODE: machine.name,
-                CLAIM: values.apply((all) => setSysctls.pack(all)),
-                ...loginValues(connection),
-            },
-            triggers: [identity],
-            onUpdate: "run",
-            surges,
-        },
-        pulumi.mergeOptions(opts, { dependsOn: prepared, ...(isCleared ? {} : { deletedWith: resource }) }),
-    );
-    return [step];
+    const values = sysctlValues(nodeNameOf(machine), sysctls, prepared.id);
+    const afterPrepare = pulumi.mergeOptions(opts, { dependsOn: prepared });
+    return [reversibleStep(name, { machine, script: setSysctls, values }, afterPrepare)];
 }

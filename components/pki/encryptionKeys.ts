@@ -12,3 +12,8 @@ export function encryptionKeys(seed: string, version: number): string[] {
         Buffer.from(hkdfSync("sha256", seed, "", `secrets ${index + 1}`, keyBytes)).toString("base64"),
     );
 }
+
+/** The key for snapshots of etcd in S3, hexadecimal. Buckets hold data that only these very bytes open. */
+export function snapshotKey(seed: string): string {
+    return Buffer.from(hkdfSync("sha256", seed, "", "snapshots", keyBytes)).toString("hex");
+}

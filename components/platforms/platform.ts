@@ -85,6 +85,8 @@ export interface Platform {
     readonly credentialProvider?: CredentialProvider;
     /** Manifests that the cluster needs here, by the name of the addon. */
     readonly addons?: Readonly<Record<string, string>>;
+    /** On AWS: the region of a bucket unless another is named, and what lets machines write snapshots to it. */
+    readonly s3?: { readonly region: string; readonly grants: readonly pulumi.Resource[] };
     /** Makes machines that join by themselves, when the nodes are members; `userData` is what makes them join. */
     readonly makeSelfJoining?: (
         userData: (pool: SelfJoiningPool) => pulumi.Output<string>,

@@ -8,7 +8,8 @@ export type RegistryCas = Readonly<Record<string, string>>;
 export const registryCas: Reader<RegistryCas> = (value) =>
     Object.fromEntries(Object.entries(mapOf(certificates)(value)).map(([name, pem]) => [host(name), pem]));
 
-function certificates(value: Json): string {
+/** The certificates in a text, as PEM. */
+export function certificates(value: Json): string {
     const [, ...blocks] = text(value).split("-----BEGIN CERTIFICATE-----");
     if (blocks.length === 0) {
         throw new Error(

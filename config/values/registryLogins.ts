@@ -14,7 +14,7 @@ const example = "{harbor.example.com: {username: robot, password: WORD}}";
 
 /** A map of hosts to logins, as JSON or YAML. What is wrong with it is said without a word of it. */
 export const registryLogins: Reader<RegistryLogins> = (value) => {
-    const given = typeof value === "string" ? parsed(value) : value;
+    const given = typeof value === "string" ? asTyped(value) : value;
     if (!isMap(given)) {
         throw new Error(`it is not a map; for example ${example}`);
     }
@@ -36,10 +36,10 @@ function isLine(value: Json | undefined): value is string {
 }
 
 /** Every value as it was typed: a password of digits stays as it is. */
-function parsed(text: string): Json {
+export function asTyped(text: string): Json {
     try {
         // By this schema there are only texts, lists and maps.
-        return parse(text, { schema: "failsafe" }) as Json;
+        return parse(text, { schema: "failsafe", logLevel: "error" }) as Json;
     } catch {
         return null;
     }

@@ -6,10 +6,15 @@ const unit = "pulumi-kubeadm-etcd-snapshot";
 /** The longest interval of a schedule, and time for a late run. */
 const longestHours = 26;
 
-/** Scheduled snapshots of etcd that are not taken. */
+/** Scheduled snapshots of etcd that are not taken, or not sent. */
 export const snapshotRule: Rule = ({ etcdMembers }, seen) =>
     etcdMembers.flatMap((subject): Finding[] => {
-        const { schedule = "", lastRun = "", newest } = reportOf(seen, subject)?.snapshots ?? {};
+        const {
+            schedule = "",
+            lastRun = "",
+            lastUpload = "success",
+            newest,
+        } = reportOf(seen, subject)?.snapshots ?? {};
         const age = newest === undefined ? 0 : Math.floor((seen.at.getTime() - newest.getTime()) / 3_600_000);
         const finding = { severity: "wrong", section: "snapshots", subject } as const;
         return [
@@ -38,6 +43,15 @@ export const snapshotRule: Rule = ({ etcdMembers }, seen) =>
                           ...finding,
                           what: `the last scheduled snapshot of etcd failed (${lastRun})`,
                           repair: `journalctl -u ${unit}, on the machine, says why; most often its disk is full`,
+                      },
+                  ]),
+            ...(lastUpload === "success"
+                ? []
+                : [
+                      {
+                          ...finding,
+                          what: `the last upload of etcd's snapshots to S3 failed (${lastUpload})`,
+                          repair: "journalctl -u pulumi-kubeadm-etcd-upload, on the machine, says why; it tries again every 5 min",
                       },
                   ]),
         ];

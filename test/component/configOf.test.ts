@@ -5,11 +5,23 @@ import { nodeNames } from "../../config/rules/nodes";
 import { etcdNames } from "../../config/rules/etcd";
 import { bastionKeyOf } from "../support/awsOutputs";
 import { hostsOf } from "../support/hosts";
+import { toS3 } from "../support/s3";
 
 const hostsKey = bastionKeyOf("none");
 const front = ["load-balancer", "control-plane-1"];
 
 describe("the configuration that arguments of KubeadmCluster stand for", () => {
+    it("takes a login of S3 that only the update knows", () => {
+        const etcdSnapshotsLogin = {
+            accessKeyId: "writer",
+            secretAccessKey: pulumi.runtime.deserializeProperty(pulumi.runtime.unknownValue, true) as unknown,
+        };
+
+        const config = configOf("prod", { hosts: hostsOf(front), hostsKey, ...toS3, etcdSnapshotsLogin });
+
+        assert.equal(config.etcdSnapshotsLogin?.secretAccessKey, "known by the update");
+    });
+
     for (const [title, machines, more, controlPlanes, workers, etcd] of [
         ["one node", front, {}, ["control-plane-1"], [], []],
         ["workers", [...front, "worker-1", "worker-2"], {}, ["control-plane-1"], ["worker-1", "worker-2"], []],

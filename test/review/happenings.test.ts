@@ -22,3 +22,25 @@ describe("the words of a review for a step that runs again", () => {
         });
     }
 });
+
+describe("the words of a review for uploads of snapshots", () => {
+    const uploads = "urn:pulumi:dev::pulumi-kubeadm::kubeadm:index:SnapshotUploads";
+
+    for (const [op, words] of [
+        ["create", /^etcd-1: sends its snapshots of etcd to S3, /],
+        ["update", /^etcd-1: .* with other settings/],
+        ["delete", /^etcd-1: sends no more /],
+    ] as const) {
+        it(`say what ${op} does`, () => {
+            const step = {
+                op,
+                urn: `${uploads}$command:local:Command::etcd-1-upload`,
+                oldState: { parent: `${uploads}::dev-uploads` },
+            };
+
+            const told = happenings({ steps: [step], diagnostics: [] });
+
+            assert.match(told.map(({ nodes, what }) => `${nodes.join()}: ${what}`).join(), words);
+        });
+    }
+});

@@ -172,6 +172,33 @@ describe("npm run backup", () => {
         assert.deepEqual(known, [`UserKnownHostsFile="${folder}/.state/dev/known_hosts"`]);
     });
 
+    it("fails when the snapshot does not get to the stack's bucket, and keeps it here", () => {
+        write("outputs", JSON.stringify({ ...stackOutputs(3, 1), etcdSnapshotsBucket: { to: "s3://backups" } }));
+        onControlPlane(1, manual, "what etcd knew");
+
+        const run = backup();
+
+        assert.equal(run.status, 1);
+        assert.match(run.stderr, /the snapshot is on this computer, and not in s3:\/\/backups\n$/);
+        assert.equal(read(run.stdout.trim()), "what etcd knew");
+    });
+
+    it("proves the newest snapshot or the one that is named, and fails as the drill does", () => {
+        const facts = { etcd: "stacked", kubernetesVersion: "1.37.1", serviceSubnet: "10.96.0.0/12" };
+        write("outputs", JSON.stringify({ ...stackOutputs(3, 1), facts }));
+        write("backup/prove.sh", '#!/bin/sh\nprintf "%s|" "$@"; exit 1');
+        write(`.state/dev/backups/${manual}`, "");
+        write(`.state/dev/backups/z/${scheduled}`, "");
+        onControlPlane(2, scheduled, "what etcd knew then");
+
+        const newest = backup("--prove", "kubectl", "get", "two words");
+        const named = backup("--prove", `control-plane-2:${onMachine}/${scheduled}`);
+
+        assert.equal(newest.status, 1);
+        assert.equal(newest.stdout.split("\n")[1], `.state/dev/backups/${manual}|1.37.1|10.96.0.0/12|get|two words|`);
+        assert.equal(named.stdout.split("\n")[1], `.state/dev/backups/${scheduled}|1.37.1|10.96.0.0/12|`);
+    });
+
     const refusals: { title: string; argument: string; message: RegExp }[] = [
         {
             title: "a machine that there is not",
@@ -183,6 +210,7 @@ describe("npm run backup", () => {
             argument: "control-plane-1:/etc/shadow",
             message: /^control-plane-1:\/etc\/shadow is not known; /,
         },
+        { title: "a drill without a snapshot", argument: "--prove", message: /\nthere is no snapshot; / },
         { title: "an option that there is not", argument: "--all", message: /^--all is not known; / },
     ];
     refusals.forEach(({ title, argument, message }) => {

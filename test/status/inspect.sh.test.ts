@@ -224,6 +224,9 @@ describe("inspect.sh", () => {
 
         node.remove(folder);
         assert.deepEqual(snapshots(), ["snapshots\tactive\texit-code\t-"]);
+
+        node.write("/etc/systemd/system/pulumi-kubeadm-etcd-upload.timer");
+        assert.deepEqual(snapshots(), ["snapshots\tactive\texit-code\t-\texit-code"]);
     });
 
     it("reports the servers behind HAProxy, and not its frontends and what else it serves", () => {

@@ -13,6 +13,7 @@ export const aws: PlatformDefinition = {
     surges: true,
     clears: false,
     autoscales: true,
+    hasRolesOfAws: true,
     // "-i" and five letters of its instance's id.
     nodeNameSuffix: 7,
     defaults: {},

@@ -5,6 +5,7 @@ import type { ClusterConfig } from "../../../config/clusterConfig";
 import { messageOf } from "../../../config/values/readers";
 import { autoscalingPools } from "../../../config/pools";
 import { nodeSpecs } from "./plan";
+import { folderOfRole } from "./snapshots";
 
 /** What the resources of one type need to be made, changed and taken away. */
 export interface Permissions {
@@ -31,7 +32,7 @@ export function permissionsOf(config: ClusterConfig): Permissions[] {
     const ownVpc = "cidr" in config.awsVpc;
     const ownBastion = config.awsBastion === undefined;
     const hasPools = autoscalingPools(config).length > 0;
-    const hasPolicies = hasPools || config.awsAddons.length > 0;
+    const hasPolicies = hasPools || config.awsAddons.length > 0 || folderOfRole(config) !== undefined;
     return [
         ec2(
             "instance",

@@ -20,6 +20,7 @@ import { awsProblems, lookAtAws } from "./preflight";
 import { roomWarnings } from "./rules";
 import { AwsSecurityGroups } from "./securityGroups";
 import type { Group } from "./securityRules";
+import { grantUploads } from "./snapshots";
 import { tagsOf } from "./tags";
 import type { CredentialProvider, Endpoint, MachineRecords, Platform } from "../platform";
 import { knownHosts, type Machine } from "../../machine/machine";
@@ -65,6 +66,7 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
     readonly credentialProvider?: CredentialProvider;
     readonly addons: AwsAddons["addons"];
     readonly makeSelfJoining: NonNullable<Platform["makeSelfJoining"]>;
+    readonly s3: NonNullable<Platform["s3"]>;
     private readonly network: AwsNetwork;
     private readonly securityGroups: AwsSecurityGroups;
     private readonly iam: AwsIam;
@@ -106,6 +108,7 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
             controlPlaneTaints: config.controlPlaneTaints,
         });
         grant(name, addons, this.iam, parent);
+        this.s3 = { region, grants: grantUploads(`${name}-snapshots`, config, this.iam, parent) };
         this.kubeletArgs = addons.kubeletArgs;
         if (addons.credentialProvider !== undefined) {
             this.credentialProvider = addons.credentialProvider;

@@ -10,6 +10,7 @@ import { anyVpc, awsOutputs, awsResults, existingBastion, zones } from "../../su
 import { configOf } from "../../support/configOf";
 import { firstUpdate, newData } from "../../support/firstUpdate";
 import { type MockPulumi, mockPulumi, valueOf } from "../../support/mockPulumi";
+import { toS3 } from "../../support/s3";
 
 const instance = "aws:ec2/instance:Instance";
 
@@ -255,6 +256,40 @@ describe("a Cluster on a platform with a load balancer of its own", () => {
 const vpc = {
     awsVpc: { id: "vpc-1a", privateSubnets: ["subnet-1a", "subnet-1b"], publicSubnets: ["subnet-2a", "subnet-2b"] },
 };
+
+describe("snapshots of a Cluster on AWS in S3", () => {
+    for (const [etcd, role] of [
+        ["stacked", "control-plane"],
+        ["external", "etcd"],
+    ] as const) {
+        it(`can only be added, by the role ${role}, in the cluster's region`, async () => {
+            const { engine } = await make({ etcd, etcdSnapshots: { to: "s3://backups/prod" } });
+
+            const { inputs } = await engine.resource("machines-snapshots");
+            assert.equal(inputs.role, `name of machines-${role}`);
+            assert.deepEqual((JSON.parse(String(inputs.policy)) as { Statement: unknown }).Statement, [
+                {
+                    Effect: "Allow",
+                    Action: "s3:PutObject",
+                    Resource: "arn:aws:s3:::backups/prod/etcd-*",
+                    Condition: { Null: { "s3:if-none-match": "false" } },
+                },
+            ]);
+            assert.equal((await engine.resource("dev-uploads")).inputs.region, "eu-central-1");
+            assert.ok(
+                (await engine.resource(`${role}-1-upload`)).options.dependsOn
+                    .map(nameOf)
+                    .includes("machines-snapshots"),
+            );
+        });
+    }
+
+    it("give no role anything with a login", async () => {
+        const { engine } = await make(toS3);
+
+        assert.equal(namesOf(await engine.resources()).includes("machines-snapshots"), false);
+    });
+});
 
 function aws(given: Record<string, unknown>) {
     return configOf({

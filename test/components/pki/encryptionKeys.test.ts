@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { encryptionKeys } from "../../../components/pki/encryptionKeys";
+import { encryptionKeys, snapshotKey } from "../../../components/pki/encryptionKeys";
 
 describe("the keys for Secrets", () => {
     // openssl kdf -binary -keylen 32 -kdfopt digest:SHA256 -kdfopt key:seed -kdfopt 'info:secrets 1' HKDF | base64
@@ -8,5 +8,11 @@ describe("the keys for Secrets", () => {
             "RljzqevxUor1TwrSdPH9hCoFeS9y+SPW142tMMy7y8A=",
             "wCdj7ckQylEBjkblJnyKI7KrNgi7bRaytLEZZgGkEv4=",
         ]);
+    });
+});
+
+describe("the key for snapshots", () => {
+    it("stays the one that buckets were written with", () => {
+        assert.equal(snapshotKey("seed"), "b4155b0d6eb208f46660cd986e8ff792643a5415fd3772f6a38ec18bea6fad51");
     });
 });

@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
 import { configOf, problemsOf } from "../../support/configOf";
+import { zones } from "../../support/awsOutputs";
+import { caCertificate } from "../../support/caCertificate";
+import { key, login, toS3 } from "../../support/s3";
 
 describe("etcdSnapshots", () => {
     const read: { title: string; given: unknown; expected: unknown }[] = [
@@ -30,7 +33,7 @@ describe("etcdSnapshots", () => {
         {
             title: "another key",
             given: { interval: "6h" },
-            expected: 'etcdSnapshots: "interval" is not known; snapshots have every, keep',
+            expected: 'etcdSnapshots: "interval" is not known; snapshots have every, keep, to, endpoint, region, ca',
         },
         {
             title: "text",
@@ -44,4 +47,59 @@ describe("etcdSnapshots", () => {
             assert.deepEqual(problemsOf({ etcdSnapshots: given }), [expected]);
         });
     });
+});
+
+describe("snapshots in S3", () => {
+    const to = "s3://backups/prod";
+    const onAws = { platform: "aws", awsZones: zones, awsAllowedCidrs: ["203.0.113.7/32"], etcdSnapshotsLogin: "" };
+    const at = (more: object): Record<string, unknown> => ({ etcdSnapshots: { ...toS3.etcdSnapshots, ...more } });
+
+    it("are configured in ordinary spellings", () => {
+        const config = configOf({
+            ...at({ to: " S3://backups//prod/", endpoint: "S3.example.com:443/" }),
+            etcdSnapshotsLogin: "AWS_ACCESS_KEY_ID: 007\nSecretAccessKey: a/b+c\n",
+            etcdSnapshotsKey: `${key.toUpperCase()}\n`,
+        });
+
+        assert.deepEqual(config.etcdSnapshots, { every: "6h", keep: 28, ...toS3.etcdSnapshots });
+        assert.deepEqual(config.etcdSnapshotsLogin, { accessKeyId: "007", secretAccessKey: "a/b+c" });
+        assert.equal(config.etcdSnapshotsKey, key);
+    });
+
+    it("need nothing but the bucket on AWS", () => {
+        assert.deepEqual(problemsOf({ ...onAws, etcdSnapshots: { to } }), []);
+    });
+
+    const refused: [Record<string, unknown>, string][] = [
+        [at({ to: "backups/prod" }), 'etcdSnapshots: to: "backups/prod" is not s3:// with the name of a bucket'],
+        [at({ to: "s3://backups/*" }), 'etcdSnapshots: to: "s3://backups/*" has other names after its bucket'],
+        [{ restoreFrom: "s3://backups/../a" }, 'restoreFrom: "s3://backups/../a" has other names after its bucket'],
+        [
+            at({ endpoint: "s3.example.com/a" }),
+            'etcdSnapshots: endpoint: "s3.example.com/a" is not the URL of a server',
+        ],
+        [at({ endpoint: "https://a:hidden@s3.example.com" }), "etcdSnapshots: endpoint: it has an @"],
+        [at({ region: "eu west" }), 'etcdSnapshots: region: "eu west" is not the name of a region'],
+        [at({ ca: "ca.pem" }), "etcdSnapshots: ca: it has no -----BEGIN CERTIFICATE-----"],
+        [at({ ca: caCertificate, endpoint: "http://s3" }), "etcdSnapshots: ca is for an endpoint with https://"],
+        [at({ to: null }), "etcdSnapshots: it says which S3, and no bucket"],
+        [at({ endpoint: null }), `etcdSnapshots: ${to} has neither a region of AWS nor the endpoint of another S3`],
+        [{ etcdSnapshotsLogin: "" }, `etcdSnapshotsLogin: writing to ${to} takes one`],
+        [onAws, "etcdSnapshotsLogin: writing to"],
+        [{ ...at({ to: null }), etcdSnapshotsLogin: "", restoreFrom: to }, "etcdSnapshotsReadLogin: reading"],
+        [{ etcdSnapshotsLogin: "a:hidden" }, "etcdSnapshotsLogin: it is not a map"],
+        [{ etcdSnapshotsReadLogin: { ...login, sessionToken: "hidden" } }, "etcdSnapshotsReadLogin: it is not a map"],
+        [{ etcdSnapshotsKey: "hidden" }, "etcdSnapshotsKey: it is not 64 hexadecimal digits"],
+    ];
+    for (const [given, beginning] of refused) {
+        it(`are refused with ${beginning}`, () => {
+            const problems = problemsOf({ ...toS3, ...given });
+
+            assert.deepEqual(
+                problems.map((problem) => problem.slice(0, beginning.length)),
+                [beginning],
+            );
+            assert.doesNotMatch(problems.join(), /hidden/);
+        });
+    }
 });

@@ -19,6 +19,11 @@ describe("the rule of snapshots", () => {
             expected: [`wrong, snapshots, ${name}: the last scheduled snapshot of etcd failed (exit-code)`],
         },
         {
+            title: "tells an upload that failed",
+            snapshots: { schedule: "", lastRun: "", newest: undefined, lastUpload: "exit-code" },
+            expected: [`wrong, snapshots, ${name}: the last upload of etcd's snapshots to S3 failed (exit-code)`],
+        },
+        {
             title: "tells a newest one of longer ago than any schedule has it",
             snapshots: { schedule: "active", lastRun: "success", newest: hoursAgo(27) },
             expected: [`wrong, snapshots, ${name}: the newest snapshot of etcd is 27 hours old, and its schedule runs`],

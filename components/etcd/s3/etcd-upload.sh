@@ -1,0 +1,61 @@
+#!/usr/bin/env bash
+# Encrypts a snapshot of this machine and sends it to S3; without one, all that were not sent yet: etcd-upload [FILE].
+: "${TO:?}" "${FOLDER_PATH:?}" "${KEY:?}" "${reported:?}"
+
+readonly snapshots=/var/lib/pulumi-kubeadm/etcd-snapshots
+# Has a file for each snapshot that was sent, which says where to.
+readonly notes=/var/lib/pulumi-kubeadm/etcd-upload
+readonly destination=$ENDPOINT$FOLDER_PATH
+
+main() {
+  local name status=0
+  umask 077
+  mkdir -p "$notes"
+  cd "$notes" || exit
+  exec 8>lock
+  for name in $(newest_first "${1:-etcd-*.db}"); do
+    # For one at a time, so that a new snapshot need not wait for all old ones.
+    flock 8
+    is_done "$name" || send "$name" || status=$reported
+    rm --force partial
+    flock --unlock 8
+  done
+  for name in etcd-*.db; do
+    [[ -e $snapshots/$name ]] || rm --force "$name"
+  done
+  exit "$status"
+}
+
+newest_first() {
+  find "$snapshots" -name "${1##*/}" -printf '%f\n' | sort --reverse
+}
+
+is_done() {
+  [[ ! -e $snapshots/$1 || (-e $1 && $(<"$1") == "$destination") ]]
+}
+
+# What S3 refuses ends the run: it would refuse the others too.
+send() {
+  local object=${1%.db}-$NODE.db.gz.enc words
+  if ! seal "$snapshots/$1"; then
+    echo "$1 was not sent to $TO: it could not be encrypted into $notes" >&2
+    return 1
+  fi
+  if ! words=$(put_object partial "$FOLDER_PATH$object" 2>&1); then
+    rm partial
+    echo "$1 was not sent to $TO: $words" >&2
+    exit "$reported"
+  fi
+  echo "$destination" >"$1"
+  echo "$NODE: sent $TO/$object"
+}
+
+# seal FILE: writes what unseal.ts reads.
+seal() {
+  local tag
+  gzip --fast <"$1" | openssl enc -aes-256-cbc -pbkdf2 -iter 10000 -md sha256 -pass file:<(echo "$KEY") >partial &&
+    tag=$(hmac "$(printf authentication | hmac "$KEY")" <partial) &&
+    bytes_of "$tag" 0 >>partial
+}
+
+main "$@" </dev/null

@@ -1,0 +1,76 @@
+#!/usr/bin/env bash
+# Has this machine send its snapshots of etcd to S3, once a first one has arrived there; `delete` ends that.
+: "${UPLOAD_SCRIPT:?}" "${PATIENCE_SECONDS:?}"
+
+readonly commands=/usr/local/lib/pulumi-kubeadm
+readonly upload=$commands/etcd-upload unit=pulumi-kubeadm-etcd-upload
+
+main() {
+  one_at_a_time
+  if [[ ${1:-} == delete ]]; then
+    remove
+    return
+  fi
+  # Settings that do not work never take the place of those that do.
+  trap 'rm --force "$upload.untried"' EXIT
+  put_file "$upload.untried" 0700 "$UPLOAD_SCRIPT"
+  try "$upload.untried"
+  mv "$upload.untried" "$upload"
+  write_units "$unit" "$(upload_service)" "$(upload_timer)" || true
+  systemctl enable --quiet "$unit.service"
+  start_timer "$unit"
+}
+
+try() {
+  local snapshot
+  phase "sending a snapshot of etcd to S3"
+  wait_for 60 "a snapshot" "$commands/etcd-snapshot" setup ||
+    fail "$LAST_SEEN" "its member of etcd is not healthy, or its disk is full" "put that right, then run \`pulumi up\` again"
+  snapshot=$LAST_SEEN
+  wait_for "$PATIENCE_SECONDS" "S3 to take it" "$1" "$snapshot" ||
+    fail "$LAST_SEEN" "the bucket is missing, in another region or out of reach, or this machine may not write to it" \
+      "put right etcdSnapshots, etcdSnapshotsLogin or the bucket, then run \`pulumi up\` again"
+  echo "$LAST_SEEN"
+}
+
+remove() {
+  phase "ending the upload of etcd's snapshots"
+  [[ ! -e /etc/systemd/system/$unit.service ]] || systemctl disable --quiet --now "$unit.service"
+  [[ ! -e /etc/systemd/system/$unit.timer ]] || end_timer "$unit"
+  systemctl reset-failed "$unit.service" 2>/dev/null || true
+  rm --recursive --force "$upload" /var/lib/pulumi-kubeadm/etcd-upload
+}
+
+# It follows each scheduled snapshot. The file of the environment may name a proxy.
+upload_service() {
+  cat <<UNIT
+[Unit]
+Description=upload of etcd's snapshots to S3
+After=pulumi-kubeadm-etcd-snapshot.service
+
+[Service]
+Type=oneshot
+EnvironmentFile=-/etc/environment
+ExecStart=$upload
+Nice=10
+IOSchedulingClass=idle
+
+[Install]
+WantedBy=pulumi-kubeadm-etcd-snapshot.service
+UNIT
+}
+
+upload_timer() {
+  cat <<UNIT
+[Unit]
+Description=upload of etcd's snapshots that are not in S3 yet
+
+[Timer]
+OnCalendar=*:00/5
+
+[Install]
+WantedBy=timers.target
+UNIT
+}
+
+main "$@" </dev/null

@@ -1,0 +1,82 @@
+#!/usr/bin/env bash
+# Writes an object to S3. curl of older systems signs no uploads, and openssl takes the key of an HMAC only as an argument.
+: "${ENDPOINT:?}" "${REGION:?}" "${CA?}" "${ACCESS_KEY_ID?}" "${SECRET_ACCESS_KEY?}"
+
+# put_object FILE PATH: never over one that is there, on servers that can tell. Prints why it fails.
+put_object() {
+  local id=$ACCESS_KEY_ID secret=$SECRET_ACCESS_KEY token="" answer
+  [[ -n $id ]] || take_role || return
+  answer=$(put "$@" --header 'If-None-Match: *')
+  [[ ${answer: -3} != 501 ]] || answer=$(put "$@")
+  case ${answer: -3} in
+  # 412: an earlier run has sent it, and died before it could note that.
+  200 | 412) return ;;
+  # The rest of an answer may repeat the token.
+  [3-5]??) echo "HTTP ${answer: -3} $(xml_field Code <<<"$answer"): $(xml_field Message <<<"$answer")" ;;
+  *) head -n 1 <<<"$answer" ;;
+  esac
+  return 1
+}
+
+take_role() {
+  local role credentials
+  local -x no_proxy='*'
+  role=$(metadata iam/security-credentials/) && credentials=$(metadata "iam/security-credentials/$role") || return
+  id=$(json_field AccessKeyId <<<"$credentials")
+  secret=$(json_field SecretAccessKey <<<"$credentials")
+  token=$(json_field Token <<<"$credentials")
+}
+
+# put FILE PATH OPTION...: prints the answer, then its status.
+put() {
+  local trust=()
+  [[ -z $CA ]] || { echo "$CA" >ca.crt && trust=(--cacert ca.crt); }
+  curl --disable --silent --show-error --connect-timeout 10 --speed-limit 1000 --speed-time 60 --write-out '\n%{http_code}' \
+    "${trust[@]}" --header @<(signed_headers "$1" "$2") --upload-file "$1" "${@:3}" "$ENDPOINT$2" 2>&1 || true
+}
+
+# signed_headers FILE PATH: by Signature Version 4. Buckets with Object Lock ask for the MD5.
+signed_headers() {
+  local time content headers names scope part key request signature
+  time=$(date --utc +%Y%m%dT%H%M%SZ)
+  content=$(sha256 <"$1")
+  headers=$(printf '%s\n' "content-md5:$(openssl dgst -md5 -binary "$1" | base64)" "host:${ENDPOINT#*://}" \
+    "x-amz-content-sha256:$content" "x-amz-date:$time" ${token:+"x-amz-security-token:$token"})
+  names=$(cut -d: -f1 <<<"$headers" | paste -sd';')
+  scope=${time%T*}/$REGION/s3/aws4_request
+  key=$(printf 'AWS4%s' "$secret" | od --address-radix n --format x1 --output-duplicates | tr -d ' \n')
+  for part in ${scope//\// }; do
+    key=$(printf %s "$part" | hmac "$key")
+  done
+  request=$(printf 'PUT\n%s\n\n%s\n\n%s\n%s' "$2" "$headers" "$names" "$content" | sha256)
+  signature=$(printf 'AWS4-HMAC-SHA256\n%s\n%s\n%s' "$time" "$scope" "$request" | hmac "$key")
+  printf '%s\n' "$headers" "authorization: AWS4-HMAC-SHA256 Credential=$id/$scope, SignedHeaders=$names, Signature=$signature"
+}
+
+# hmac KEY: HMAC-SHA256 of stdin, by RFC 2104. Key and result are hexadecimal.
+hmac() {
+  local key=$1
+  ((${#key} <= 128)) || key=$(bytes_of "$key" 0 | sha256)
+  while ((${#key} < 128)); do key+=00; done
+  {
+    bytes_of "$key" 0x5c
+    { bytes_of "$key" 0x36 && cat; } | openssl dgst -sha256 -binary
+  } | sha256
+}
+
+# bytes_of HEXADECIMAL MASK: each of them XOR the mask.
+bytes_of() {
+  local at escape
+  for ((at = 0; at < ${#1}; at += 2)); do
+    printf -v escape '\\x%02x' $((16#${1:at:2} ^ $2))
+    printf %b "$escape"
+  done
+}
+
+sha256() {
+  openssl dgst -sha256 -r | cut -d' ' -f1
+}
+
+xml_field() {
+  sed --quiet "s#.*<$1>\([^<]*\)</$1>.*#\1#p"
+}

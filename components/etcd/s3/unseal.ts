@@ -1,0 +1,33 @@
+import { createDecipheriv, createHmac, pbkdf2Sync, timingSafeEqual } from "node:crypto";
+import { createReadStream, createWriteStream } from "node:fs";
+import { stat } from "node:fs/promises";
+import { buffer } from "node:stream/consumers";
+import { pipeline } from "node:stream/promises";
+import { createGunzip } from "node:zlib";
+
+/** `openssl enc` begins with "Salted__" and the salt. */
+const salt = { start: 8, end: 15 };
+const tagBytes = 32;
+
+/** Opens what etcd-upload.sh has sealed: gzip, then `openssl enc`, then an HMAC. Nothing is decrypted unless that fits. */
+export async function unseal({ sealed, opened }: Record<"sealed" | "opened", string>, key: string): Promise<void> {
+    const end = (await stat(sealed)).size - tagBytes - 1;
+    if (end <= salt.end || !(await isAuthentic(sealed, end, key))) {
+        throw new Error(
+            "it was changed, or encrypted with another key; set etcdSnapshotsKey to the key of its time and stack",
+        );
+    }
+    const derived = pbkdf2Sync(key, await buffer(createReadStream(sealed, salt)), 10_000, 48, "sha256");
+    await pipeline(
+        createReadStream(sealed, { start: salt.end + 1, end }),
+        createDecipheriv("aes-256-cbc", derived.subarray(0, 32), derived.subarray(32)),
+        createGunzip(),
+        createWriteStream(opened, { mode: 0o600 }),
+    );
+}
+
+async function isAuthentic(file: string, end: number, key: string): Promise<boolean> {
+    const hmac = createHmac("sha256", createHmac("sha256", Buffer.from(key, "hex")).update("authentication").digest());
+    const tag = await pipeline(createReadStream(file, { end }), hmac, buffer);
+    return timingSafeEqual(tag, await buffer(createReadStream(file, { start: end + 1 })));
+}

@@ -1,0 +1,135 @@
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { S3Client } from "@aws-sdk/client-s3";
+import { unseal } from "../../../../components/etcd/s3/unseal";
+import { type Destination, uploadCommand } from "../../../../components/etcd/s3/uploads";
+import { quote } from "../../../../components/machine/script";
+import { credentials, makeInstance } from "../../../support/fakeInstance";
+import { type FakeNode, fakeNode, type Run } from "../../../support/fakeNode";
+import { key, login } from "../../../support/s3";
+
+process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] = "true";
+
+const folder = "/var/lib/pulumi-kubeadm/etcd-snapshots";
+const [older, newer] = ["etcd-20261121T060000Z-scheduled", "etcd-20261121T120000Z-before-v1.37.1"] as const;
+const pathOf = (name: string): string => `/backups/prod/${name}-etcd-1.db.gz.enc`;
+const sent = (name: string): string => `etcd-1: sent s3:/${pathOf(name)}\n`;
+
+describe("etcd-upload.sh", () => {
+    let node: FakeNode;
+
+    beforeEach(() => {
+        node = fakeNode();
+        node.stub("openssl", `PATH=${quote(process.env["PATH"] ?? "")} exec openssl "$@"`);
+        node.write(`${folder}/${older}.db`, "what etcd knew");
+        s3Answers("echo 200");
+    });
+
+    it("sends what the key opens, with no secret in any command line", async () => {
+        assert.equal(upload().stdout, sent(older));
+
+        await unseal({ sealed: node.path("/body"), opened: node.path("/opened") }, key);
+        assert.equal(node.read("/opened"), "what etcd knew");
+        assert.doesNotMatch(node.calls().join("\n"), new RegExp(`secret/|Signature|${key}`));
+        assert.match(
+            node.calls("curl").join(),
+            / --header If-None-Match: \* https:\/\/s3\.example\.com:9000\/backups\//,
+        );
+    });
+
+    const long = { ...login, secretAccessKey: "x".repeat(80) };
+    const role = { accessKeyId: credentials.id, secretAccessKey: credentials.key, sessionToken: credentials.session };
+    for (const [title, given, expected] of [
+        ["a login", login, login],
+        ["a secret that is longer than a block of SHA-256", long, long],
+        ["the role of its instance", undefined, role],
+    ] as const) {
+        it(`signs as AWS's SDK does, with ${title}`, async () => {
+            upload({ login: given });
+
+            const lines = [...node.read("/headers").matchAll(/^(.*?): ?(.*)$/gm)];
+            const headers = Object.fromEntries(lines.map(([, name = "", value = ""]) => [name, value]));
+            const time = headers["x-amz-date"]?.replace(/(....)(..)(..T..)(..)/, "$1-$2-$3:$4:") ?? "";
+            const body = readFileSync(node.path("/body"));
+            const own = { host: "s3.example.com:9000", "content-md5": createHash("md5").update(body).digest("base64") };
+            const signer = await new S3Client({ region: "us-east-1", credentials: { ...expected } }).config.signer();
+            const request = {
+                method: "PUT",
+                protocol: "https:",
+                hostname: "",
+                path: pathOf(older),
+                headers: own,
+                body,
+            };
+            assert.deepEqual(headers, (await signer.sign(request, { signingDate: new Date(time) })).headers);
+        });
+    }
+
+    it("sends each once, the newest first, and all again to another bucket", () => {
+        node.write(`${folder}/${newer}.db`);
+
+        assert.equal(upload().stdout, sent(newer) + sent(older));
+        assert.equal(upload().stdout, "");
+        assert.equal(upload({ endpoint: "https://other.example.com" }).stdout, sent(newer) + sent(older));
+    });
+
+    it("sends only the one that is named", () => {
+        node.write(`${folder}/${newer}.db`);
+
+        assert.equal(upload({}, `${folder}/${older}.db`).stdout, sent(older));
+    });
+
+    it("keeps nothing of a snapshot that is gone", () => {
+        upload();
+        node.remove(`${folder}/${older}.db`);
+        upload();
+
+        const kept = Object.keys(node.files()).filter((file) => file.includes("etcd-upload"));
+        assert.deepEqual(kept, ["/var/lib/pulumi-kubeadm/etcd-upload/lock"]);
+    });
+
+    for (const [title, answer] of [
+        ["has it from a run that died", "echo 412"],
+        ["knows no conditional writes", "[[ $line == *If-None-Match* ]] && echo 501 || echo 200"],
+    ] as const) {
+        it(`is done with a server that ${title}`, () => {
+            s3Answers(answer);
+
+            assert.equal(upload().stdout, sent(older));
+        });
+    }
+
+    for (const [answer, words] of [
+        ["echo '<Code>Expired</Code><Message>old</Message><Token>t</Token>'; echo 400", "HTTP 400 Expired: old"],
+        ["echo '<Code>PermanentRedirect</Code><Message>go</Message>'; echo 301", "HTTP 301 PermanentRedirect: go"],
+        ["echo 'curl: (7) refused' >&2; echo 000; exit 7", "curl: (7) refused"],
+    ] as const) {
+        it(`fails with ${words}, and sends it the next time`, () => {
+            s3Answers(answer);
+            const { status, stderr } = upload();
+            s3Answers("echo 200");
+
+            assert.notEqual(status, 0);
+            assert.equal(stderr, `${older}.db was not sent to s3://backups/prod: ${words}\n`);
+            assert.equal(upload().stdout, sent(older));
+        });
+    }
+
+    it("sends nothing that it could not read to its end", () => {
+        node.stub("gzip", "echo half; exit 1");
+
+        assert.notEqual(upload().status, 0);
+        assert.deepEqual(node.calls("curl"), []);
+    });
+
+    function s3Answers(answer: string): void {
+        const keep = `for each; do [[ $each != @* ]] || cat "\${each#@}" >'${node.path("/headers")}'; done`;
+        makeInstance(node, { others: `${keep}; cp partial '${node.path("/body")}'; ${answer}` });
+    }
+
+    function upload(given: Partial<Destination> = {}, file = ""): Run {
+        const destination = { to: "s3://backups/prod", endpoint: "https://s3.example.com:9000", login, ...given };
+        return node.run({ render: () => `set -- ${file}\n${uploadCommand("etcd-1", destination, key)}` }, {});
+    }
+});

@@ -1,0 +1,142 @@
+import assert from "node:assert/strict";
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "yaml";
+import type { S3Login } from "../../../../config/values/s3";
+import { isSettled } from "../../support/change";
+import { project } from "../../support/cluster";
+import { localCluster } from "../../support/clusters";
+import { lines, run, waitFor } from "../../support/command";
+import { killedAt } from "../../support/interrupted";
+import { Minio } from "../../support/minio";
+import { dataOf, lose, write } from "../../support/restores";
+
+const cluster = localCluster("e2e-s3", 226, { controlPlaneNodes: 1, workerNodes: 0, encryptionKeyVersion: 1 });
+const node = "control-plane-1";
+const counter = ["get", "configmap", "counter", "--output", "jsonpath={.data.number}"];
+
+describe("snapshots in S3", () => {
+    // This computer, as the machines see it.
+    const s3 = new Minio("172.31.226.1");
+    let writer: S3Login;
+    let reader: S3Login;
+
+    before(async () => {
+        await run("minio", ["--version"]);
+        await cluster.isStarted();
+        cluster.configure({ etcdSnapshots: { to: "s3://backups/prod", endpoint: s3.endpoint, ca: await s3.create() } });
+        writer = await s3.login("writer", "s3:PutObject");
+        reader = await s3.login("reader", "s3:GetObject", "s3:ListBucket");
+        await setSecret("etcdSnapshotsReadLogin", reader);
+    });
+
+    after(() => s3.remove());
+
+    it("fail the update with a wrong login", async () => {
+        await setSecret("etcdSnapshotsLogin", { ...writer, secretAccessKey: "wrong" });
+
+        assert.match(await cluster.pulumi("up").fails(), /seen: .* HTTP 403 SignatureDoesNotMatch/);
+    });
+
+    it("arrive encrypted, with a login that can only write", async () => {
+        await setSecret("etcdSnapshotsLogin", writer);
+        assert.match(JSON.stringify(await cluster.review()), /sends its snapshots of etcd to S3/);
+
+        await cluster.start().succeeds();
+
+        assert.match(await s3.mc("cat", (await stored("setup")) ?? ""), /^Salted__/);
+        await isSettled(cluster);
+    });
+
+    it("are sent later when S3 is away, and the status tells it until then", async () => {
+        await s3.stop();
+        await cluster.onMachine(node, "systemctl start pulumi-kubeadm-etcd-snapshot");
+        await waitFor("a failure", 60, () => cluster.onMachine(node, "systemctl is-failed pulumi-kubeadm-etcd-upload"));
+        assert.match((await cluster.status()).output, /the last upload of etcd's snapshots to S3 failed/);
+
+        await s3.start();
+        await cluster.onMachine(node, "systemctl start pulumi-kubeadm-etcd-upload");
+
+        assert.ok(await stored("scheduled"));
+        assert.doesNotMatch((await cluster.status()).output, /upload/);
+    });
+
+    it("have the counter for the drill when all machines are lost", async () => {
+        await cluster.kubectl(["create", "configmap", "counter", "--from-literal", "number=4711"]);
+        await cluster.kubectl(["create", "secret", "generic", "word", "--from-literal", "word=abc"]);
+        await cluster.backup();
+        await write(cluster, "after");
+        await lose(cluster, ...(await cluster.machines()));
+        rmSync(join(cluster.folder, "backups"), { recursive: true });
+
+        const found = await script("backup.sh", ["--prove", "kubectl", ...counter]);
+
+        console.log(found);
+        assert.match(found, /^restoring s3:\/\/backups\/prod\/etcd-\w+-manual-control-plane-1\.db\.gz\.enc on trial\n/);
+        assert.match(found, /\n {2}nodes: control-plane-1\n[^]*\n4711$/);
+    });
+
+    it("bring the cluster back, with an engine that is killed, and go on arriving", async () => {
+        const { api } = cluster;
+        const before = await stored("setup");
+        rmSync(join(cluster.folder, "backups"), { recursive: true });
+        cluster.configure({ restoreFrom: (await stored("manual"))?.replace("s3/", "s3://") });
+
+        await killedAt(cluster, [`create ${cluster.stack}-snapshot`, 0]);
+        await cluster.start().succeeds();
+
+        assert.deepEqual(await dataOf(api), ["counter"]);
+        assert.equal(await cluster.kubectl(counter), "4711");
+        assert.equal(
+            await cluster.kubectl(["get", "secret", "word", "--output", "jsonpath={.data.word}"]),
+            btoa("abc"),
+        );
+        assert.notEqual(await stored("setup"), before);
+        await isSettled(cluster);
+    });
+
+    it("have no secret in any output or in the plain state", async () => {
+        const seen = [...cluster.outputs, await script("pulumi.sh", ["stack", "export"])].join();
+
+        const secrets = [writer.secretAccessKey, reader.secretAccessKey, await key()];
+        assert.deepEqual(
+            secrets.filter((each) => seen.includes(each)),
+            [],
+        );
+    });
+
+    it("leave nothing on the machine without the setting, and the stack keeps their key", async () => {
+        const before = await key();
+        cluster.configure({ etcdSnapshots: undefined, restoreFrom: undefined });
+
+        await cluster.pulumi("up").succeeds();
+
+        assert.equal(
+            await cluster.onMachine(node, "find /etc /usr/local /var/lib/pulumi-kubeadm -name '*etcd-upload*'"),
+            "",
+        );
+        assert.equal(await key(), before);
+    });
+
+    /** The newest one that was taken for this reason. */
+    async function stored(reason: string): Promise<string | undefined> {
+        return lines(await s3.mc("find", "s3/backups"))
+            .filter((name) => name.includes(`-${reason}-`))
+            .at(-1);
+    }
+});
+
+function script(name: string, args: readonly string[], input = ""): Promise<string> {
+    return run(join(project, "scripts", name), args, { environment: cluster.environment(), input });
+}
+
+async function key(): Promise<string> {
+    return (await script("pulumi.sh", ["stack", "output", "etcdSnapshotsKey", "--show-secrets"])).trim();
+}
+
+async function setSecret(name: string, login: S3Login): Promise<void> {
+    await script("pulumi.sh", ["config", "set", "--secret", name], JSON.stringify(login));
+    const file = readFileSync(join(project, `Pulumi.${cluster.stack}.yaml`), "utf8");
+    const { config } = parse(file) as { config: Readonly<Record<string, unknown>> };
+    cluster.configure({ [name]: config[`pulumi-kubeadm:${name}`] });
+}
