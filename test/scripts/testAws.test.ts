@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 
 const repository = join(__dirname, "../..");
 const consent = {
@@ -17,12 +17,18 @@ describe("npm run test:aws", () => {
 
     beforeEach(() => {
         folder = mkdtempSync(join(tmpdir(), "test-aws-"));
-        ["scripts", "components", "Pulumi.staging.yaml"].forEach((each) => {
+        ["scripts", "base", "Pulumi.staging.yaml"].forEach((each) => {
             cpSync(join(repository, each), join(folder, each), { recursive: true });
         });
         mkdirSync(join(folder, "bin"));
-        stub("kubectl", "");
-        stub("npm", 'cat Pulumi.awstest.yaml >"$FOLDER/stack-file" 2>/dev/null');
+        for (const command of ["kubectl", "sleep", "timeout", "ssh", "pulumi"]) {
+            stub(command, "");
+        }
+        for (const script of ["pulumi", "kubectl", "status", "backup", "stop"]) {
+            stub(`${script}.sh`, "");
+        }
+        stub("start.sh", "cp Pulumi.awstest.yaml stack-file; exit 1");
+        awsAnswers("");
     });
 
     afterEach(() => {
@@ -38,6 +44,7 @@ describe("npm run test:aws", () => {
             /TEST_AWS_CONFIRM="make and destroy", since this makes machines on AWS that cost money/,
         );
         assert.match(run.stderr, /TEST_AWS_CIDR/);
+        assert.match(run.stdout, /about 0\.50 US dollars an hour/);
         assert.match(run.stderr, /credentials of AWS/);
         assert.deepEqual(calls(), []);
     });
@@ -49,69 +56,103 @@ describe("npm run test:aws", () => {
         assert.deepEqual(calls(), []);
     });
 
-    it("makes the staging cluster for this computer's address, and destroys it whatever failed", () => {
-        stub("npm", 'cat Pulumi.awstest.yaml >"$FOLDER/stack-file" 2>/dev/null; [[ $1 != start ]]');
+    for (const [title, answer, words] of [
+        ["has something with the tag", "describe-instances) echo i-1 ;;", /as these of another run do: i-1\n/],
+        ["cannot be asked what has the tag", "list-roles) exit 254 ;;", /permission to list/],
+    ] as const) {
+        it(`touches nothing in an account that ${title}, not with --clean either`, () => {
+            awsAnswers(answer);
 
+            assert.match(testAws(consent).stderr, words);
+            assert.equal(testAws(consent, "--clean").stdout, "no run from this folder is unfinished\n");
+            assert.doesNotMatch(read("calls"), /\.sh|terminate-/);
+        });
+    }
+
+    it("makes the staging cluster for this computer's address, and destroys it at once when that fails", () => {
         const run = testAws(consent);
 
         assert.equal(run.status, 1);
-        assert.match(run.stdout, /\n {3}FAILED: npm start makes the cluster\n/);
-        assert.match(run.stdout, /\n\d+ held, \d+ failed\n$/);
-        assert.equal(calls().at(-1), "npm stop");
+        assert.match(
+            run.stdout,
+            /\n {3}FAILED: create: npm start makes the cluster .*\n== destroy.*\n {3}held: destroy/,
+        );
+        assert.ok(calls().includes("stop.sh "));
         assert.match(read("stack-file"), /aws:region: eu-north-1\n/);
         assert.match(read("stack-file"), /awsZones: \[eu-north-1a, eu-north-1b, eu-north-1c\]\n/);
         assert.match(read("stack-file"), /awsAllowedCidrs: \[198\.51\.100\.9\/32\]\n/);
-        assert.match(read("stack-file"), /workerNodes: 2\n {2}pulumi-kubeadm:replace: \[worker-1, control-plane-1\]\n/);
-        assert.match(read("stack-file"), /^ {2}pulumi-kubeadm:awsAddons: \[ebs-csi\]$/m);
         assert.equal(existsSync(join(folder, "Pulumi.awstest.yaml")), false);
     });
 
-    const volume = "a claim gets a volume, which a pod writes to and which goes with it";
+    it("reports what failed without account, person and computer", () => {
+        const words =
+            "arn:aws:iam::111122223333:user/ann in 111122223333, ann@example.com AKIAABCDEFGHIJKLMNOP 198.51.100.9";
+        stub("start.sh", `echo "${words} $PWD/index.ts"; exit 1`);
 
-    it("holds a volume for good when its pod ended well and nothing of it is left", () => {
-        stub("npm", 'cat >>"$FOLDER/input"; [[ "$*" != *" get persistentvolumeclaim "* ]] || echo Bound');
+        testAws(consent);
 
-        const run = testAws(consent);
-
-        assert.match(run.stdout, new RegExp(`held: ${volume}\n`));
-        assert.match(read("input"), /storageClassName: ebs-gp3\n/);
-        assert.deepEqual(
-            calls()
-                .filter((call) => /volume|persistent/.test(call))
-                .map((call) => call.replace("npm run --silent kubectl -- ", "").split(" ")[0]),
-            ["wait", "logs", "get", "delete", "wait"],
-        );
+        assert.match(read(".state/awstest-run/report.md"), /\n {6}ARN in NUMBER, USER ID ADDRESS \.\/index\.ts\n/);
     });
 
-    it("takes the volume away again when it was not written to", () => {
-        stub("npm", 'cat >/dev/null; [[ "$*" != *"wait pod/volume-test"* ]]');
+    it("takes the volume of a claim away again when it was not written to", () => {
+        stub("kubectl.sh", '[[ "$*" != "wait pod/volume-test"* ]] && echo Bound');
 
-        const run = testAws(consent);
+        const { status } = spawnSync("bash", ["-c", "source scripts/test-aws/checks.sh; claim_gets_a_volume"], {
+            cwd: folder,
+            env: { PATH: process.env["PATH"], HOME: folder, FOLDER: folder },
+        });
 
-        assert.match(run.stdout, new RegExp(`FAILED: ${volume}\n`));
-        assert.ok(calls().some((call) => call.includes("delete pod,persistentvolumeclaim volume-test")));
+        assert.equal(status, 1);
+        assert.match(read("calls"), /delete pod,persistentvolumeclaim volume-test/);
     });
 
-    it("says that machines go on costing money when they could not be destroyed", () => {
-        stub("npm", "[[ $1 != stop ]]");
+    for (const [title, answer, left] of [
+        ["what is left with the tag", "echo nat-1", "nat-1"],
+        ["that AWS could not be asked", "exit 254", "whatever AWS could not be asked for"],
+    ] as const) {
+        it(`says ${title} after the stack is destroyed`, () => {
+            awsAnswers(`describe-nat-gateways) [[ ! -e stack-file ]] || ${answer} ;;`);
 
-        const run = testAws(consent);
+            assert.match(testAws(consent).stdout, new RegExp(`NOT DESTROYED: .* in eu-north-1:\n+${left}\n`));
+        });
+    }
 
-        assert.equal(run.status, 1);
-        assert.match(run.stdout, /NOT DESTROYED: .*PULUMI_STACK=awstest npm stop/);
-        assert.equal(existsSync(join(folder, "Pulumi.awstest.yaml")), true);
+    it("cleans up later what could not be destroyed, in the same account and region alone", () => {
+        stub("stop.sh", "exit 1");
+        assert.match(testAws(consent).stdout, /NOT DESTROYED: [^]*npm run test:aws -- --clean/);
+        stub("stop.sh", "echo $AWS_REGION >region");
+
+        awsAnswers("get-caller-identity) echo 444455556666 ;;");
+        assert.match(testAws({}, "--clean").stderr, /credentials of account 111122223333/);
+        assert.equal(read("region"), "");
+
+        awsAnswers("");
+        assert.equal(testAws({}, "--clean").status, 0);
+        assert.equal(read("region"), "eu-north-1\n");
     });
+
+    it("terminates no instance of a stack that is not destroyed yet, only those that it does not know", () => {
+        stub("stop.sh", "exit 1");
+        stub("pulumi.sh", `echo '{"id": "i-1"}'`);
+        awsAnswers("describe-instances) [[ ! -e stack-file ]] || echo i-1 i-2 ;;");
+
+        assert.deepEqual([...new Set(testAws(consent).stdout.match(/^terminating .*/gm))], ["terminating i-2"]);
+    });
+
+    function awsAnswers(cases: string): void {
+        stub("aws", `case $2 in ${cases} get-caller-identity) echo 111122223333 ;; esac`);
+    }
 
     function stub(command: string, body: string): void {
         const text = `#!/usr/bin/env bash\necho "\${0##*/} $*" >>"$FOLDER/calls"\n${body}\n`;
-        writeFileSync(join(folder, "bin", command), text, { mode: 0o755 });
+        writeFileSync(join(folder, command.endsWith(".sh") ? "scripts" : "bin", command), text, { mode: 0o755 });
     }
 
-    function testAws(env: Readonly<Record<string, string>>) {
-        return spawnSync(join(folder, "scripts/test-aws.sh"), [], {
+    function testAws(env: Readonly<Record<string, string>>, ...args: string[]) {
+        return spawnSync(join(folder, "scripts/test-aws.sh"), args, {
             encoding: "utf8",
             env: {
-                PATH: [join(folder, "bin"), "/usr/bin", "/bin"].join(delimiter),
+                PATH: [join(folder, "bin"), dirname(process.execPath), "/usr/bin", "/bin"].join(delimiter),
                 HOME: folder,
                 PULUMI_KUBEADM_CACHE: join(folder, "cache"),
                 FOLDER: folder,

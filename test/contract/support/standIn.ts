@@ -1,5 +1,6 @@
-import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import { anyVpc, awsResults } from "../../support/awsOutputs";
 
@@ -36,16 +37,18 @@ class StandIn implements pulumi.provider.Provider {
         return Promise.resolve({ changes: changed.length > 0, replaces });
     }
 
-    create(urn: pulumi.URN, inputs: Values): Promise<pulumi.provider.CreateResult> {
+    async create(urn: pulumi.URN, inputs: Values): Promise<pulumi.provider.CreateResult> {
         this.made += 1;
         const name = note("make", urn);
         const number = String(this.made);
         const outs = { arn: `arn:${name}`, dnsName: `${name}.elb`, zoneId: "Z1", name, publicIp: "198.51.100.7" };
         const said = { stdout: "", stderr: "" };
-        return Promise.resolve({
-            id: `${name}-${process.pid}-${number}`,
+        const id = `${name}-${process.pid}-${number}`;
+        await keepAccount(urn, id, inputs);
+        return {
+            id,
             outs: { ...outs, ...said, privateIp: `10.0.0.${number}`, ...inputs, ...attach(urn, {}, inputs) },
-        });
+        };
     }
 
     update(_id: pulumi.ID, urn: pulumi.URN, olds: Values, news: Values): Promise<pulumi.provider.UpdateResult> {
@@ -54,9 +57,9 @@ class StandIn implements pulumi.provider.Provider {
         return Promise.resolve({ outs: { ...olds, ...news, ...attached } });
     }
 
-    delete(_id: pulumi.ID, urn: pulumi.URN): Promise<void> {
+    delete(id: pulumi.ID, urn: pulumi.URN): Promise<void> {
         note("end", urn);
-        return Promise.resolve();
+        return keepAccount(urn, id);
     }
 
     invoke(token: string, inputs: Values): Promise<pulumi.provider.InvokeResult> {
@@ -90,9 +93,37 @@ function typeOf(urn: string): string {
     return urn.split("::")[2]?.split("$").at(-1) ?? "";
 }
 
+/**
+ * Where the folder has an `account`, each resource of AWS is a file in it, until it ends. The answer to the line in the file
+ * `hold` waits for as long as that file is called `held`.
+ */
+async function keepAccount(urn: string, id: string, inputs?: Values): Promise<void> {
+    const [account, hold, held] = [join(folder, "account"), join(folder, "hold"), join(folder, "held")];
+    const file = join(account, `${kindOf(urn)}.${encodeURIComponent(id)}`);
+    if (inputs === undefined) {
+        rmSync(file, { force: true });
+    } else if (existsSync(account) && typeOf(urn).startsWith("aws:")) {
+        writeFileSync(file, JSON.stringify(inputs));
+    }
+    if (existsSync(hold) && readFileSync(hold, "utf8") === lineOf(inputs === undefined ? "end" : "make", urn)) {
+        renameSync(hold, held);
+        while (existsSync(held)) {
+            await setTimeout(100);
+        }
+    }
+}
+
+function kindOf(urn: string): string {
+    return typeOf(urn).split(":").at(-1) ?? "";
+}
+
+function lineOf(what: string, urn: string): string {
+    return `${what} ${kindOf(urn)} ${urn.split("::").at(-1) ?? ""}`;
+}
+
 function note(what: string, urn: string): string {
     const name = urn.split("::").at(-1) ?? "";
-    const line = `${what} ${typeOf(urn).split(":").at(-1) ?? ""} ${name}`;
+    const line = lineOf(what, urn);
     appendFileSync(join(folder, "log"), `${line}\n`);
     if (existsSync(killer) && readFileSync(killer, "utf8") === line) {
         rmSync(killer);
