@@ -50,13 +50,13 @@ describe("progress", () => {
         assert.deepEqual([run.status, run.stdout, run.stderr], [0, "", ""]);
     });
 
-    it("counts packages that Go does not name, since it had them, as soon as it names a later one", () => {
+    it("counts the packages that Go names, in whatever order, and none of its other lines", () => {
         const program = `
             source offline/go.sh; PROGRESS=$PWD
-            printf 'c\\nd\\n' | show_packages "Pulumi 3" pulumi $'a\\nb\\nc\\nd' >/dev/null
+            printf 'd\\ngo: downloading x\\nc\\n' | show_packages "Pulumi 3" pulumi $'a\\nb\\nc\\nd' >/dev/null
             cat pulumi`;
 
-        assert.match(bash(program).stdout, /^\d+ 97 Pulumi 3 \(4 of 4 packages\)$/m);
+        assert.match(bash(program).stdout, /^\d+ 48 Pulumi 3 \(2 of 4 packages\)$/m);
     });
 
     it("is the share of a download that curl tells, and its errors stay errors", () => {
