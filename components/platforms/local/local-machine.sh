@@ -47,6 +47,7 @@ is_gone() {
 # With version 1 of cgroups a process that runc had frozen when its machine was killed does not end, and Docker waits in vain.
 thaw() {
   local id
+  [[ -e /sys/fs/cgroup/freezer ]] || return 0
   id=$(docker inspect --format '{{.Id}}' "$container")
   # shellcheck disable=SC2016 # Expanded in the container.
   docker run --rm --network none --entrypoint bash --volume /sys/fs/cgroup/freezer:/freezer "$IMAGE" -c \

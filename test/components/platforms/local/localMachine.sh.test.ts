@@ -20,10 +20,18 @@ describe("local-machine.sh", () => {
     });
 
     it("has what is frozen in its container go on when that does not end", () => {
+        node.write("/sys/fs/cgroup/freezer/tasks");
         node.stub("docker", '[[ $1 != rm || -e $LOG/thawed ]] || exit 1; [[ $1 != run ]] || touch "$LOG/thawed"');
 
         assert.equal(remove().status, 0);
         assert.match(node.calls("docker run")[0] ?? "", / --volume \S+\/sys\/fs\/cgroup\/freezer:\/freezer .*THAWED/);
+    });
+
+    it("mounts no freezer with cgroup v2, where Docker would make a cgroup of that name", () => {
+        node.stub("docker", "[[ $1 != rm ]]");
+
+        assert.equal(remove().status, 97);
+        assert.deepEqual(node.calls("docker run"), []);
     });
 
     it("says why its container does not go", () => {
