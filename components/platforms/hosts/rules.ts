@@ -4,7 +4,7 @@ import { endpointParts, portProblem } from "../../../config/rules/addresses";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 import { etcdNames } from "../../../config/rules/etcd";
 import { admin, loadBalancer, secondLoadBalancer } from "../../../base/machinesInFront";
-import { isHost, nearest } from "../../../base/names";
+import { hostHint, isHost, nearest } from "../../../base/names";
 import { subnetsAround } from "../../../config/rules/network";
 import { spans } from "../../../config/rules/labels";
 import { poolNameOf } from "../../../config/rules/nodes";
@@ -118,7 +118,12 @@ function hostProblems(config: ClusterConfig, name: string, settings: HostSetting
     const { address, host, port, user, hostKey } = settings;
     const problems = [
         ["address", addressProblem(config, address)],
-        ["host", host === undefined || isHost(host) ? undefined : `"${host}" is neither a name nor an address`],
+        [
+            "host",
+            host === undefined || isHost(host)
+                ? undefined
+                : `"${host}" is neither a name nor an address; ${hostHint(host, "node.example.com")}`,
+        ],
         ["port", port === undefined ? undefined : portProblem(port)],
         ["user", userProblem(user)],
         ["hostKey", hostKeyProblem(hostKey, "the machine")],

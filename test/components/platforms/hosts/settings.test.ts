@@ -193,7 +193,7 @@ describe("machines that are there", () => {
             title: "the rest of an entry is malformed",
             given: changed({ host: "10.0.0.256", user: "The Admin", hostKey: "ssh-rsa AAAA" }),
             expected: [
-                'hosts: worker-1: host: "10.0.0.256" is neither a name nor an address',
+                'hosts: worker-1: host: "10.0.0.256" is neither a name nor an address; for example node.example.com',
                 'hosts: worker-1: user: "The Admin" is not the name of a user; for example admin',
                 'hosts: worker-1: hostKey: "ssh-rsa AAAA" is neither an ed25519 nor an ecdsa host key; ' +
                     "copy it from the machine's /etc/ssh/ssh_host_ed25519_key.pub, or in FIPS mode from ssh_host_ecdsa_key.pub",
