@@ -3,7 +3,7 @@ import { parseDocument, visit } from "yaml";
 import { parseConfig } from "../../config";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { numberOf, ownName } from "../../config/misread";
-import { isGiven, secretKeys } from "../../config/readKeys";
+import { secretKeys } from "../../config/readKeys";
 import { messageOf } from "../../config/values/readers";
 
 /** What a stack's file says, read without the engine. */
