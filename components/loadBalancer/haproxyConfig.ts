@@ -37,6 +37,8 @@ export function haproxyConfig(args: HaproxyConfigArgs): string {
     // Watches last for hours, and many connections start at once when an API server goes: hence long times and leastconn,
     // which evens them out again when it is back. It also has all new ones try a machine that was just lost, until checks
     // have found out: they do not wait there long, and go on to another.
+    // A server that is marked down loses its connections, whose clients then burden the others. So checks are patient with a
+    // busy one, and TCP finds a dead one. With `timeout check`, a check's TLS handshake would have `timeout connect` only.
     // Every API server's certificate has the name kubernetes.default.svc, and no other certificate of the CA has it.
     return `global${added(globalLines.filter(isNotIn(global)).join("\n"))}${added(global)}
 
@@ -48,7 +50,6 @@ defaults
     option redispatch 1
     retries 3
     timeout connect 500ms
-    timeout check 2s
     timeout client 4h
     timeout server 4h${added(defaults)}
 
@@ -63,7 +64,8 @@ backend control-planes
     option httpchk GET /readyz
     http-check expect status 200
     default-server check check-ssl verify required ca-file ${haproxyCaFile} verifyhost kubernetes.default.svc
-    default-server inter 1s fall 2 rise 1 on-marked-down shutdown-sessions
+    default-server tcp-ut 2s observe layer4 error-limit 3 on-error mark-down
+    default-server inter 2s fastinter 300ms downinter 500ms fall 3 rise 1 on-marked-down shutdown-sessions
 ${servers.join("\n")}${added(backend)}
 
 listen statistics

@@ -35,7 +35,16 @@ describe("haproxyConfig", () => {
                 "default-server check check-ssl verify required ca-file /etc/haproxy/kubernetes-ca.crt verifyhost kubernetes.default.svc",
             ),
         );
-        assert.ok(backend.includes("default-server inter 1s fall 2 rise 1 on-marked-down shutdown-sessions"));
+        assert.ok(
+            backend.includes(
+                "default-server inter 2s fastinter 300ms downinter 500ms fall 3 rise 1 on-marked-down shutdown-sessions",
+            ),
+        );
+    });
+
+    it("gives the handshake of a check its whole interval, and leaves dead machines to TCP", () => {
+        assert.doesNotMatch(text, /timeout check/);
+        assert.match(text, /default-server tcp-ut 2s observe layer4 .* mark-down/);
     });
 
     it("keeps quiet watches open", () => {
