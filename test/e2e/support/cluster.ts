@@ -270,7 +270,11 @@ export class LocalCluster {
         };
     }
 
+    /** At a low priority: elsewhere the engine does not take processors from the cluster and its clients. */
     private script(name: string, ...args: string[]): Command {
-        return new Command(join(project, "scripts", name), args, { environment: this.environment(), folder: project });
+        return new Command("nice", ["-n", "5", join(project, "scripts", name), ...args], {
+            environment: this.environment(),
+            folder: project,
+        });
     }
 }

@@ -94,7 +94,8 @@ export async function policiesHold(cluster: LocalCluster, near: string, far: str
             await reach(cluster, address, reaches, title);
         }
     } finally {
-        await cluster.kubectl(["delete", "namespace", "policies", "policies-next", "--wait=false"]);
+        // It waits: ending them is work for the cluster, which the next test would measure.
+        await cluster.kubectl(["delete", "namespace", "policies", "policies-next"]);
     }
 }
 

@@ -171,6 +171,8 @@ function pods(image: string, nodes: readonly string[]): unknown {
         image,
         command: ["/bin/busybox", "sh", "-c", script],
         env: [{ name: "NODE", valueFrom: { fieldRef: { fieldPath: "spec.nodeName" } } }],
+        // Without a request, a pod on a busy computer stands still for seconds.
+        resources: { requests: { cpu: "200m" } },
         readinessProbe: { httpGet: { port }, periodSeconds: 1 },
     };
     const nodeSelectorTerms = [

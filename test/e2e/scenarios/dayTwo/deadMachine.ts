@@ -9,7 +9,6 @@ import { statusOf } from "../../support/status";
 import { answeredWithin, Traffic } from "../../support/traffic";
 import { now, type Use, uses, Workload } from "../../support/workload";
 
-/** The API is behind a load balancer that asks each server once a second. */
 const longestGapSeconds = 5;
 /** kube-proxy writes its rules once a second at most, and a call takes a second to fail. */
 const afterKnownSeconds = 2 + 1 + 1;
@@ -41,6 +40,20 @@ describe("a machine that dies", () => {
 
     describe("with stacked etcd", () => {
         after(() => stacked.stop());
+
+        it("is not taken for one whose API server stands still for 4 s", async () => {
+            await stacked.isStarted();
+            const downs = () =>
+                stacked.onMachine("load-balancer", "journalctl --unit haproxy | grep --count 'is DOWN'");
+            const before = await downs();
+
+            await stacked.onMachine(
+                "control-plane-2",
+                "pkill -STOP kube-apiserver; sleep 4; pkill -CONT kube-apiserver",
+            );
+
+            assert.equal(await downs(), before);
+        });
 
         isSurvived("the load balancer with the address", stacked, () => holderOfAddress(stacked));
         isSurvived("each control plane in turn", stacked, (kill) => controlPlanes[kill % 3] ?? "");
