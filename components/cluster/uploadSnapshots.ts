@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterConfig } from "../../config/clusterConfig";
+import { proxyOf } from "../../config/proxy";
 import { SnapshotUploads } from "../etcd/s3/uploads";
 import type { Node } from "../node/node";
 import { snapshotKey } from "../pki/encryptionKeys";
@@ -32,7 +33,7 @@ export function uploadSnapshots(
         name,
         {
             machines: platform.machines.filter(({ role }) => role === withEtcd),
-            destination: { ...defaults, ...settings, to, login },
+            destination: { ...defaults, ...settings, to, login, proxy: proxyOf(config) },
             key,
             dependsOn: [...controlPlanes.flatMap(({ member }) => member ?? []), ...grants],
         },

@@ -1,5 +1,5 @@
 import { withoutLogin } from "../../base/names";
-import type { RemoteScriptArgs } from "./remoteScript";
+import type { Script } from "./script";
 
 /** The way of machines to download sites, packages and registries. */
 export interface HttpProxy {
@@ -9,10 +9,13 @@ export interface HttpProxy {
     readonly exceptions: readonly string[];
 }
 
-type Step = Pick<RemoteScriptArgs, "script" | "values">;
+interface Step<Values> {
+    readonly script: Script;
+    readonly values: Values;
+}
 
 /** A script whose downloads go through the proxy; without one, the script as it is. */
-export function throughProxy(proxy: HttpProxy | undefined, { script, values }: Step): Step {
+export function throughProxy<Values>(proxy: HttpProxy | undefined, { script, values }: Step<Values>): Step<Values> {
     return proxy === undefined
         ? { script, values }
         : {

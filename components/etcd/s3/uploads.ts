@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { defaultRegion, placeOf, prefixOf, type S3Login, type S3Server } from "../../../config/values/s3";
+import { type HttpProxy, throughProxy } from "../../machine/httpProxy";
 import { type Machine, resourceNameOf } from "../../machine/machine";
 import { reversibleStep } from "../../machine/overSsh";
 import { Script } from "../../machine/script";
@@ -13,6 +14,7 @@ export interface Destination extends S3Server {
     readonly to: string;
     /** Undefined for the role of their instance. */
     readonly login: S3Login | undefined;
+    readonly proxy?: HttpProxy | undefined;
 }
 
 export interface SnapshotUploadsArgs {
@@ -52,7 +54,7 @@ export class SnapshotUploads extends pulumi.ComponentResource {
 export function uploadCommand(machine: string, destination: Destination, key: string): string {
     const { to, region = defaultRegion, ca = "", login } = destination;
     const { origin, pathname } = new URL(folderUrl(destination));
-    const script = upload.render({
+    const values = {
         NODE: machine,
         TO: to,
         ENDPOINT: origin,
@@ -64,8 +66,9 @@ export function uploadCommand(machine: string, destination: Destination, key: st
         KEY: key,
         // Of aws-api.sh it uses the metadata service alone.
         PARAMETER: "none",
-    });
-    return `#!/usr/bin/env bash\n${script}`;
+    };
+    const step = throughProxy(destination.proxy, { script: upload, values });
+    return `#!/usr/bin/env bash\n${step.script.render(step.values)}`;
 }
 
 /** What the URLs of the objects begin with. AWS's certificate is for no bucket with a dot in its name. */

@@ -74,6 +74,14 @@ describe("etcd-upload.sh", () => {
         assert.equal(upload({ endpoint: "https://other.example.com" }).stdout, sent(newer) + sent(older));
     });
 
+    it("sends through the configured proxy", () => {
+        s3Answers(`echo "$https_proxy $no_proxy" >${quote(node.path("/proxy"))}; echo 200`);
+
+        upload({ proxy: { url: "http://proxy.example.com:3128", exceptions: ["10.0.0.0/8"] } });
+
+        assert.equal(node.read("/proxy"), "http://proxy.example.com:3128 10.0.0.0/8\n");
+    });
+
     it("sends only the one that is named", () => {
         node.write(`${folder}/${newer}.db`);
 
