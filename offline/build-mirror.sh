@@ -49,7 +49,7 @@ build() {
     with_shared=true
   fi
   need_packages gcc libc6-dev libseccomp-dev mmdebstrap pkg-config
-  base=$products/base-$arch-$(sha256sum <<<"$base_packages $(declare -f make_base)" | head --bytes 12)
+  base=$products/base-$arch-$(sha256sum <<<"$base_packages $(declare -f make_base extract_packages)" | head --bytes 12)
   step "base of the images" "$base" make_base
   compile_kubernetes
   if $with_shared; then compile_shared; fi
@@ -64,12 +64,7 @@ build() {
 }
 
 compile_kubernetes() {
-  local package ldflags=$strip
-  for package in k8s.io/component-base/version k8s.io/client-go/pkg/version; do
-    ldflags+=" -X $package.gitVersion=v$kubernetes -X $package.gitMajor=1 -X $package.gitMinor=$(cut -d . -f 2 <<<"$kubernetes")"
-    ldflags+=" -X $package.gitTreeState=clean -X $package.gitCommit=unknown"
-  done
-  go_step "kubernetes $kubernetes" "kubernetes-$kubernetes" -ldflags "$ldflags" tool
+  go_step "kubernetes $kubernetes" "kubernetes-$kubernetes" -ldflags "$strip$(version_flags "$kubernetes")" tool
   # One job: what the others share with Kubernetes is compiled by then.
   step_jobs=1 go_step "${etcd/-/ }" "$etcd" -ldflags "$strip" tool
   go_step "${coredns/-/ }" "$coredns" -ldflags "$strip" .

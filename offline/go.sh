@@ -78,3 +78,13 @@ sums_of() {
     (cd "$folder" && find . -type f | LC_ALL=C sort | xargs sha256sum)
   done
 }
+
+# version_flags VERSION: flags of the linker by which programs of Kubernetes know their version.
+version_flags() {
+  local package field
+  for package in k8s.io/component-base/version k8s.io/client-go/pkg/version; do
+    for field in "Version=v$1" Major=1 "Minor=$(cut -d . -f 2 <<<"$1")" TreeState=clean Commit=unknown; do
+      printf ' -X %s' "$package.git$field"
+    done
+  done
+}

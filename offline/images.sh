@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sourced by build-mirror.sh: container images, each written as an archive of the form that "docker save" writes, without
+# Sourced by the builds: container images, each written as an archive of the form that "docker save" writes, without
 # Docker. Two runs give the same bytes: fixed times, order and owners.
 
 reproducible_tar() {
@@ -16,22 +16,29 @@ layer() {
 
 # image NAME ENTRYPOINT LAYER...: writes images/NAME.tar, an image made of layers given by their digests.
 image() {
-  local archive=images/$1.tar layers=("${@:3}") config config_id digests files
-  printf -v digests '"sha256:%s",' "${layers[@]}"
-  printf -v files '"%s.tar",' "${layers[@]}"
+  local archive=images/$1.tar layers=("${@:3}") config_id entry
+  describe_image "$1" "\"Entrypoint\":[\"$2\"]" "${layers[@]}"
+  printf '[%s]\n' "$entry" >manifest.json
+  mkdir -p "${archive%/*}"
+  reproducible_tar --file "$archive" manifest.json "$config_id.json" "${layers[@]/%/.tar}"
+  rm manifest.json "$config_id.json"
+}
+
+# describe_image NAME FIELDS LAYER...: writes $config_id.json with these fields of JSON; entry is the image's in manifest.json.
+describe_image() {
+  local config digests files
+  printf -v digests '"sha256:%s",' "${@:3}"
+  printf -v files '"%s.tar",' "${@:3}"
   config=$(
     cat <<JSON
 {"architecture":"$(go env GOARCH)","os":"linux","created":"1970-01-01T00:00:00Z",
-"config":{"Env":["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"],"Entrypoint":["$2"],"WorkingDir":"/"},
+"config":{"Env":["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"],$2,"WorkingDir":"/"},
 "rootfs":{"type":"layers","diff_ids":[${digests%,}]}}
 JSON
   )
   config_id=$(sha256sum <<<"$config" | cut --delimiter ' ' --fields 1)
   printf '%s\n' "$config" >"$config_id.json"
-  printf '[{"Config":"%s.json","RepoTags":["%s"],"Layers":[%s]}]\n' "$config_id" "$1" "${files%,}" >manifest.json
-  mkdir -p "${archive%/*}"
-  reproducible_tar --file "$archive" manifest.json "$config_id.json" "${layers[@]/%/.tar}"
-  rm manifest.json "$config_id.json"
+  printf -v entry '{"Config":"%s.json","RepoTags":["%s"],"Layers":[%s]}' "$config_id" "$1" "${files%,}"
 }
 
 # program_image NAME ENTRYPOINT BASE_LAYER FILE=PATH...: an image of files put at these paths, on a base layer unless that is empty.
@@ -45,4 +52,15 @@ program_image() {
   # shellcheck disable=SC2086 # no word when there is no base
   image "$name" "$entrypoint" $base "$layer_id"
   rm "$layer_id.tar"
+}
+
+# extract_packages PACKAGE,...: unpacks them and what they need into this folder, from this computer's own distribution.
+extract_packages() {
+  local codename sources
+  codename=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+  mapfile -t sources < <(grep --recursive --files-with-matches --word-regexp "$codename-updates" /etc/apt/sources.list*)
+  as_root mmdebstrap --variant=extract --include="$1" --dpkgopt='path-exclude=/usr/share/*' \
+    --dpkgopt='path-exclude=*/gconv/*' "$codename" - "${sources[@]}" |
+    tar --extract --exclude './dev/*' --exclude './etc/apt' --exclude './etc/dpkg' \
+      --exclude './etc/resolv.conf' --exclude './etc/hostname'
 }

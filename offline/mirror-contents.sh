@@ -7,13 +7,8 @@ source "$here/images.sh"
 
 # A small root with a shell and what kube-proxy and flannel call, from this computer's own distribution.
 make_base() {
-  local codename tool sources
-  codename=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
-  mapfile -t sources < <(grep --recursive --files-with-matches --word-regexp "$codename-updates" /etc/apt/sources.list*)
-  as_root mmdebstrap --variant=extract --include="$base_packages" --dpkgopt='path-exclude=/usr/share/*' \
-    --dpkgopt='path-exclude=*/gconv/*' "$codename" - "${sources[@]}" |
-    tar --extract --exclude './dev/*' --exclude './etc/apt' --exclude './etc/dpkg' \
-      --exclude './etc/resolv.conf' --exclude './etc/hostname'
+  local tool
+  extract_packages "$base_packages"
   for tool in {iptables,ip6tables}{,-save,-restore}; do
     ln -sf xtables-nft-multi "usr/sbin/$tool"
   done

@@ -7,7 +7,7 @@ declare -A costs=(
   [pulumi]="235 350 3500" [language-nodejs]="30 20 300" [providers]="85 120 1700" [command]="25 20 300"
   [kubernetes]="455 150 5000" [etcd]="20 20 500" [coredns]="80 100 1500" [containerd]="40 30 700" [runc]="10 5 100"
   [cni-plugins]="5 5 100" [cni-flannel]="1 5 50" [flannel]="50 60 800"
-  [pulumi-kubernetes]="150 45 600"
+  [pulumi-kubernetes]="150 45 600" [conformance]="240 10 1500"
   [base]="15 10 30" [images]="15 0 500" [archives]="10 0 300" [shared]="10 0 300"
   # Downloaded where they are.
   [download-pulumi]="45 250 900" [download-kubeadm]="12 70 70" [download-kubelet]="10 60 60" [download-kubectl]="10 60 60"

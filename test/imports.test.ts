@@ -9,6 +9,7 @@ const above = [
     "backup/",
     "reboot/",
     "cis/",
+    "conformance/",
     "mirror/main.ts",
     "status/",
     "component/",
@@ -52,6 +53,7 @@ describe("imports", () => {
             "backup",
             "reboot",
             "cis",
+            "conformance",
             "mirror",
         ];
         const found = places.flatMap((place) =>

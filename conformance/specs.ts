@@ -1,0 +1,61 @@
+/** A run of one spec of the suite. */
+export interface Result {
+    readonly name: string;
+    /** Whether it needs the cluster for itself. */
+    readonly isSerial: boolean;
+    readonly seconds: number;
+    /** Why it did not pass. */
+    readonly failure?: string;
+}
+
+/** Ginkgo's types.SpecReport, as far as it matters here. */
+interface SpecReport {
+    readonly ContainerHierarchyTexts: readonly string[] | null;
+    readonly LeafNodeText: string;
+    readonly LeafNodeType: string;
+    readonly State: string;
+    readonly RunTime: number;
+    readonly Failure?: { readonly Message: string };
+}
+
+/** A kill loses one part. Each ends with its slowest spec, which takes minutes, so parts are few. */
+const specsInPart = { parallel: 200, serial: 10 };
+
+/** The specs that came to an end, from Ginkgo's JSON report. One that skips itself has not passed. */
+export function resultsIn(json: string): Result[] {
+    const suites = JSON.parse(json) as readonly { readonly SpecReports: readonly SpecReport[] | null }[];
+    return suites
+        .flatMap(({ SpecReports }) => SpecReports ?? [])
+        .filter(({ LeafNodeType, State }) => LeafNodeType === "It" && State !== "interrupted")
+        .filter(({ State, Failure }) => State === "passed" || Failure !== undefined)
+        .map(({ ContainerHierarchyTexts, LeafNodeText, State, RunTime, Failure }) => {
+            const name = [...(ContainerHierarchyTexts ?? []), LeafNodeText].filter(Boolean).join(" ");
+            return {
+                name,
+                isSerial: /\[(Serial|Disruptive)\]/.test(name),
+                seconds: RunTime / 1e9,
+                ...(State === "passed" ? {} : { failure: `${State}: ${Failure?.Message ?? ""}` }),
+            };
+        });
+}
+
+/** The last result of each spec that has one. */
+export function latestOf(results: readonly Result[]): ReadonlyMap<string, Result> {
+    return new Map(results.map((result) => [result.name, result]));
+}
+
+/** The specs that have not passed yet, in parts. Serial ones have parts of their own, at the end. */
+export function partsLeft(specs: readonly Result[], results: readonly Result[]): Result[][] {
+    const latest = latestOf(results);
+    const left = specs.filter(({ name }) => !latest.has(name) || latest.get(name)?.failure !== undefined);
+    return [false, true].flatMap((serial) => {
+        const ofKind = left.filter(({ isSerial }) => isSerial === serial);
+        const length = Math.ceil(ofKind.length / (serial ? specsInPart.serial : specsInPart.parallel));
+        return Array.from({ length }, (_, part) => ofKind.filter((_spec, index) => index % length === part));
+    });
+}
+
+/** The regular expression for Ginkgo that matches one spec. */
+export function focusOf({ name }: Result): string {
+    return ` ${name.replace(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`)}$`;
+}
