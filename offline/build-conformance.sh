@@ -52,11 +52,10 @@ make_images() {
   names=$("$programs/e2e.test" --list-images | grep /e2e-test-images/ | sort --unique)
   for name in $names; do
     case ${name##*/} in
-    agnhost:*) add_image '"Entrypoint":["/agnhost"],"Cmd":["pause"]' bash ;;
-    kitten:* | nautilus:* | nginx:*) add_image '"Entrypoint":["/agnhost"],"Cmd":["test-webserver"]' bash ;;
-    glibc-dns-testing:*) add_image '"Cmd":["bash"]' bash ;;
-    busybox:*) add_image '"Cmd":["sh"]' busybox ;;
-    sample-apiserver:*) add_image '"Entrypoint":["/sample-apiserver"]' busybox ;;
+    agnhost:*) add_image '"Entrypoint":["/agnhost"],"Cmd":["pause"]' ;;
+    kitten:* | nautilus:* | nginx:*) add_image '"Entrypoint":["/agnhost"],"Cmd":["test-webserver"]' ;;
+    busybox:* | glibc-dns-testing:*) add_image '"Cmd":["sh"]' ;;
+    sample-apiserver:*) add_image '"Entrypoint":["/sample-apiserver"]' ;;
     esac
   done
   (IFS=, && printf '[%s]\n' "${entries[*]}") >manifest.json
@@ -66,13 +65,14 @@ make_images() {
 make_root() {
   local applet
   extract_packages "$packages"
-  mkdir -p usr/local/bin root uploads
+  mkdir -p root uploads
   install --directory --mode 1777 tmp
   for applet in $(bin/busybox --list); do
-    [[ -e bin/$applet || -e usr/bin/$applet || $applet == sh ]] || ln -s busybox "bin/$applet"
+    [[ -e bin/$applet || -e usr/bin/$applet ]] || ln -s busybox "bin/$applet"
   done
   ln -sf nc.openbsd bin/nc
-  ln -sf /usr/local/bin/sh bin/sh
+  # The shell of Debian's busybox drops variables with names such as data-1.
+  ln -sf bash bin/sh
   cp --link "$programs"/{agnhost,sample-apiserver} .
   ln -s agnhost agnhost-2
   cp "$(go -C "$module" list -f '{{.Dir}}' k8s.io/kubernetes/test/images/agnhost/porter)"/localhost.{crt,key} .
@@ -81,11 +81,10 @@ make_root() {
   echo 'hosts: files dns' >etc/nsswitch.conf
 }
 
-# add_image FIELDS SHELL: the image $name. Specs tell images apart by their ids, and by the picture that data.json names.
+# add_image FIELDS: the image $name. Specs tell images apart by their ids, and by the picture that data.json names.
 add_image() {
   local short=${name##*/}
-  mkdir -p own/usr/local/bin
-  ln -s "/bin/$2" own/usr/local/bin/sh
+  mkdir own
   printf '{"image": "%s.jpg", "tag": "%s"}\n' "${short%:*}" "${short#*:}" >own/data.json
   layer own
   describe_image "$name" "$1" "$base" "$layer_id"

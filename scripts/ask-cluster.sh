@@ -8,8 +8,10 @@ source "$(dirname "${BASH_SOURCE[0]}")/environment.sh"
 source "$scripts/tunnel.sh"
 
 main() {
-  local outputs program=("$project/node_modules/.bin/tsx" "$project/$1/main.ts" "$STACK" "${@:2}")
-  if [[ ! -x ${program[0]} ]]; then
+  # Not the command tsx, which kills a program that does not react to Ctrl-C within milliseconds.
+  local loader=$project/node_modules/tsx/dist/loader.mjs
+  local outputs program=(node --import "$loader" "$project/$1/main.ts" "$STACK" "${@:2}")
+  if [[ ! -e $loader ]]; then
     refuse "the packages of package-lock.json are not installed; run npm ci"
   fi
   if [[ " $* " == *" --help "* ]]; then
