@@ -167,7 +167,15 @@ SCRIPT
 initialize() {
   kubeadm_config | on control-plane-1 bash -c 'cat >/root/kubeadm.yaml'
   on control-plane-1 kubeadm init --config /root/kubeadm.yaml --ignore-preflight-errors SystemVerification >/dev/null 2>&1
-  flannel_manifest | on control-plane-1 kubectl --kubeconfig /etc/kubernetes/admin.conf apply --filename - >/dev/null
+  rendered manifests | kubectl apply --server-side --filename - >/dev/null
+  kubectl --namespace kube-system get deployment coredns --output 'jsonpath={.spec.template}' </dev/null |
+    sed 's|.*|{"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "node-dns"}, "spec": {"template": &}}|' |
+    kubectl patch --local --filename - --patch "$(rendered nodeDns)" --output json |
+    kubectl --namespace kube-system apply --server-side --filename - >/dev/null
+}
+
+kubectl() {
+  on control-plane-1 kubectl --kubeconfig /etc/kubernetes/admin.conf "$@"
 }
 
 kubeadm_config() {
@@ -199,10 +207,9 @@ conntrack: { maxPerCore: 0, min: 0 }
 CONFIG
 }
 
-flannel_manifest() {
-  (cd "$here/../.." && node --import tsx --eval '
-    const { flannelManifest } = require("./components/addons/flannel.ts");
-    console.log(flannelManifest({ podSubnet: "10.244.0.0/16", nftables: true }));')
+# rendered NAME: an export of addons.ts.
+rendered() {
+  (cd "$here" && node --import tsx --print "require('./addons.ts').$1" </dev/null)
 }
 
 join_all() {
