@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { programOfFirstFormat } from "../../../support/firstFormat";
+import { autoscalerWorks, metricsSeconds } from "../../support/autoscaler";
 import { isSettled, underTraffic } from "../../support/change";
 import { startDocker } from "../../support/cluster";
 import { controlPlanes, localCluster } from "../../support/clusters";
@@ -36,7 +37,9 @@ describe("a running cluster with format 1 of the state", () => {
         assert.deepEqual(update.events.operations(), predicted);
         assert.equal(await nodes(), before);
         await isSettled(cluster);
-        await waitFor("metrics", 180, () => cluster.kubectl(["top", "nodes"]));
+        await waitFor("metrics", metricsSeconds, () => cluster.kubectl(["top", "nodes"]));
         await isHealthyWith(cluster, controlPlanes);
     });
+
+    it("has a HorizontalPodAutoscaler work then", () => autoscalerWorks(cluster));
 });
