@@ -3,6 +3,7 @@
 # test/e2e/scenarios/dayTwo are, with --all every one, else the one for which a run of all checks has time on a slow machine.
 # E2E_KILLS is at how many moments of a change an engine is killed, each in a change of its own: 2, up to 10, or 4-10 for the
 # fourth and those after it. An upgrade has all ten in one. E2E_YEARS is how often `years` goes through all of its changes.
+# E2E_KVM=1 has virtual machines use KVM instead of emulation.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/prepare.sh
 source "$(dirname "${BASH_SOURCE[0]}")/prepare.sh"
@@ -10,7 +11,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/prepare.sh"
 source "$scripts/scenarios.sh"
 
 readonly folder=test/e2e/scenarios/dayTwo
-readonly all=(replace replaceMore workerPools endedToken hosts hostsEtcd hostsVirtualAddress reconfigure review renewal hardening reboot withoutNodes status scale fiveControlPlanes firstFormat registryCa closedNetwork killedEngine lostMachine deadMachine workload twoLoadBalancers withoutRoutes restore upgrade externalEtcd scaleEtcd lostMembers restoreEtcd s3 userData testAws ownNetwork app ownProgram newProject online years)
+readonly all=(replace replaceMore workerPools endedToken hosts hostsEtcd hostsVirtualAddress reconfigure review renewal hardening reboot withoutNodes status scale fiveControlPlanes firstFormat registryCa closedNetwork killedEngine lostMachine deadMachine workload twoLoadBalancers withoutRoutes restore upgrade externalEtcd scaleEtcd lostMembers restoreEtcd s3 userData testAws ownNetwork app ownProgram newProject cloudInit online years)
 
 main() {
   local argument flags=() scenarios=() versions

@@ -20,12 +20,12 @@ const untilItHasStarted =
 export class ExistingMachines {
     /** The private key. */
     readonly key: string;
-    private readonly publicKey: string;
+    readonly publicKey: string;
     private readonly made: string[] = [];
 
     /** `network` is a prefix of three numbers: 172.31.250 */
     constructor(
-        private readonly cluster: string,
+        readonly cluster: string,
         private readonly network: string,
     ) {
         const { private: key, public: publicKey } = keyPair();

@@ -46,19 +46,16 @@ export class FakeAws {
         });
     }
 
-    /** Starts it on an address of this computer; gives the variables that lead a machine to it. */
-    async listen(address: string): Promise<Readonly<Record<string, string>>> {
+    /** Starts it on an address of this computer; gives the lines of /etc/environment that lead a machine to it. */
+    async listen(address: string): Promise<string> {
         await new Promise<void>((resolve, reject) => {
             this.server.once("error", reject).listen(0, address, resolve);
         });
         const bound = this.server.address();
         const port = typeof bound === "object" ? (bound?.port ?? 0) : 0;
         const endpoint = `http://${address}:${port}`;
-        return {
-            AWS_EC2_METADATA_SERVICE_ENDPOINT: endpoint,
-            AWS_ENDPOINT_URL_SSM: endpoint,
-            AWS_ENDPOINT_URL_AUTO_SCALING: endpoint,
-        };
+        const names = ["AWS_EC2_METADATA_SERVICE_ENDPOINT", "AWS_ENDPOINT_URL_SSM", "AWS_ENDPOINT_URL_AUTO_SCALING"];
+        return names.map((name) => `${name}=${endpoint}\n`).join("");
     }
 
     add(instance: Instance): void {

@@ -28,7 +28,7 @@ export async function encrypted(of: LocalCluster, secret: string, key = "hostsKe
 }
 
 /** Asserts that a machine has nothing of the cluster any more. */
-export async function isClear(machines: ExistingMachines, number: number): Promise<void> {
+export async function isClear(machines: Pick<ExistingMachines, "on">, number: number): Promise<void> {
     const left = await machines.on(
         number,
         `ls -d /etc/kubernetes /var/lib/kubelet /var/lib/etcd/member /etc/cni/net.d /opt/cni/bin /var/lib/pulumi-kubeadm /etc/etcd \\

@@ -1,23 +1,15 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { parse } from "yaml";
-import { joinTokenProgram } from "../../../../components/platforms/aws/joinToken";
 import { localAddress } from "../../../../components/platforms/local/addresses";
-import { userDataOf } from "../../../../components/node/userData";
-import { contextOf } from "../../../support/joiningContext";
 import { keyPair } from "../../../support/keyPair";
-import { valueOf } from "../../../support/mockPulumi";
-import { programScript } from "../../../support/programScripts";
 import { isSettled } from "../../support/change";
 import { newCluster } from "../../support/clusters";
 import { run, waitFor } from "../../support/command";
 import { containerMachine } from "../../support/existingMachines";
 import { FakeAws } from "../../support/fakeAws";
+import { handOverTokens, pool, userDataFor } from "../../support/selfJoining";
 
 const subnet = "172.31.247.0/24";
-const parameter = "/pulumi-kubeadm/e2e-userdata/join-token";
-const group = "e2e-userdata-self";
 const settings = { controlPlaneNodes: 1, workerNodes: 0, localSubnet: subnet, localApiPort: 27447 };
 const cluster = newCluster("e2e-userdata", { platform: "local", ...settings });
 
@@ -26,15 +18,12 @@ const straight = { name: "self-1", id: "i-0aaaaaaaaaaaaaaa1", address: "172.31.2
 const killed = { name: "self-2", id: "i-0aaaaaaaaaaaaaaa2", address: "172.31.247.202" };
 
 describe("machines that join by their user data", () => {
-    const aws = new FakeAws(parameter, group);
+    const aws = new FakeAws(pool.parameter, pool.group);
     let environment = "";
 
     before(async () => {
         await cluster.isStarted();
-        const variables = await aws.listen("172.31.247.1");
-        environment = Object.entries(variables)
-            .map(([name, value]) => `${name}=${value}\n`)
-            .join("");
+        environment = await aws.listen("172.31.247.1");
         const address = localAddress(subnet, "control-plane-1");
         aws.add({ id: "i-0ccccccccccccccc1", address, allowed: "PutParameter" });
         await Promise.all([straight, killed].map((machine) => make(machine)));
@@ -56,10 +45,7 @@ describe("machines that join by their user data", () => {
     });
 
     it("get one that a control plane mints and puts into the parameter", async () => {
-        const program = joinTokenProgram("control-plane-1", parameter);
-        const install = programScript("install-join-token").render({ NODE: "control-plane-1", JOIN_TOKEN: program });
-        await cluster.onMachine("control-plane-1", `cat >/etc/environment <<'END'\n${environment}END\n`);
-        await cluster.onMachine("control-plane-1", install);
+        await cluster.onMachine("control-plane-1", handOverTokens(environment));
 
         const token = await waitFor("a token in the parameter", 60, () => aws.values.at(-1));
         assert.match(token, /^[a-z0-9]{6}\.[a-z0-9]{16}$/);
@@ -137,45 +123,13 @@ describe("machines that join by their user data", () => {
     /** What cloud-init does with user data at the first boot. */
     async function boot(machine: typeof straight): Promise<void> {
         const script = "/var/lib/cloud/instance/scripts/part-001";
-        const data = await userData();
+        const data = await userDataFor(cluster);
         await onMachine(
             machine,
             `install -D --mode 0700 /dev/null ${script}\nbase64 --decode <<<'${data}' | gunzip >${script}\n${script}`,
         );
     }
 });
-
-function userData(): Promise<string> {
-    const pool = {
-        name: "self",
-        labels: { "example.com/pool": "self" },
-        taints: ["example.com/pool=self:NoSchedule"],
-        kubelet: { maxPods: 30 },
-        containerd: "",
-        parameter,
-        group,
-        hook: "joined",
-    };
-    return valueOf(
-        userDataOf(
-            pool,
-            contextOf({
-                settings: { platform: "local", ...settings },
-                endpoint: `${localAddress(subnet, "load-balancer")}:6443`,
-                caCertificate: caCertificate(),
-                mirror: "file:///opt/mirror",
-            }),
-        ),
-    );
-}
-
-function caCertificate(): string {
-    // kubectl's own format.
-    const { clusters } = parse(readFileSync(join(cluster.folder, "kubeconfig"), "utf8")) as {
-        clusters: [{ cluster: { "certificate-authority-data": string } }];
-    };
-    return Buffer.from(clusters[0].cluster["certificate-authority-data"], "base64").toString();
-}
 
 function localMachine({ name, address }: typeof straight, action: "create" | "delete"): Promise<void> {
     const { private: hostKey, public: authorizedKey } = keyPair();
