@@ -56,6 +56,10 @@ make_images() {
     kitten:* | nautilus:* | nginx:*) add_image '"Entrypoint":["/agnhost"],"Cmd":["test-webserver"]' ;;
     busybox:* | glibc-dns-testing:*) add_image '"Cmd":["sh"]' ;;
     sample-apiserver:*) add_image '"Entrypoint":["/sample-apiserver"]' ;;
+    nonewprivs:*)
+      install -D --mode 4755 "$programs/agnhost" own/nnp
+      add_image '"Cmd":["/nnp","nonewprivs"]'
+      ;;
     esac
   done
   (IFS=, && printf '[%s]\n' "${entries[*]}") >manifest.json
@@ -84,7 +88,7 @@ make_root() {
 # add_image FIELDS: the image $name. Specs tell images apart by their ids, and by the picture that data.json names.
 add_image() {
   local short=${name##*/}
-  mkdir own
+  mkdir -p own
   printf '{"image": "%s.jpg", "tag": "%s"}\n' "${short%:*}" "${short#*:}" >own/data.json
   layer own
   describe_image "$name" "$1" "$base" "$layer_id"
