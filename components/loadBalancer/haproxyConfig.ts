@@ -33,6 +33,8 @@ monitor fail if { nbsrv(control-planes) lt 1 }`;
 /** haproxy.cfg for the API servers: TLS passes through, and only what proves to be a ready API server is used. */
 export function haproxyConfig(args: HaproxyConfigArgs): string {
     const servers = args.backends.map(({ name, address }) => `    server ${name} ${address}:${apiServerPort}`);
+    // The clients of an only server have nowhere else to go.
+    const ending = servers.length > 1 ? " on-marked-down shutdown-sessions" : "";
     const { global = "", defaults = "", frontend = "", backend = "", sections = "" } = args.settings;
     // Watches last for hours, and many connections start at once when an API server goes: hence long times and leastconn,
     // which evens them out again when it is back. It also has all new ones try a machine that was just lost, until checks
@@ -65,7 +67,7 @@ backend control-planes
     http-check expect status 200
     default-server check check-ssl verify required ca-file ${haproxyCaFile} verifyhost kubernetes.default.svc
     default-server tcp-ut 2s observe layer4 error-limit 3 on-error mark-down
-    default-server inter 2s fastinter 300ms downinter 500ms fall 3 rise 1 on-marked-down shutdown-sessions
+    default-server inter 2s fastinter 300ms downinter 500ms fall 3 rise 1${ending}
 ${servers.join("\n")}${added(backend)}
 
 listen statistics

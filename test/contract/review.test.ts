@@ -126,7 +126,10 @@ haproxy.cfg of load-balancer
    the API may pause for up to 5 s at a time; its pods move to other nodes
 
 haproxy.cfg of load-balancer
-     default-server inter 2s fastinter 300ms downinter 500ms fall 3 rise 1 on-marked-down shutdown-sessions
+     default-server check check-ssl verify required ca-file /etc/haproxy/kubernetes-ca.crt verifyhost kubernetes.default.svc
+     default-server tcp-ut 2s observe layer4 error-limit 3 on-error mark-down
+-    default-server inter 2s fastinter 300ms downinter 500ms fall 3 rise 1 on-marked-down shutdown-sessions
++    default-server inter 2s fastinter 300ms downinter 500ms fall 3 rise 1
      server control-plane-1 172.30.0.11:6443
 -    server control-plane-2 172.30.0.12:6443
 -    server control-plane-3 172.30.0.13:6443

@@ -47,6 +47,10 @@ describe("haproxyConfig", () => {
         assert.match(text, /default-server tcp-ut 2s observe layer4 .* mark-down/);
     });
 
+    it("does not end the connections of an only API server", () => {
+        assert.doesNotMatch(haproxyConfig({ ...args, backends: args.backends.slice(0, 1) }), /shutdown-sessions/);
+    });
+
     it("keeps quiet watches open", () => {
         const defaults = section("defaults");
 
