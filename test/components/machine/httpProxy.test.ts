@@ -44,7 +44,7 @@ describe("a proxy", () => {
         const step = { script: new Script("components/machine/parts/drift.sh"), values: { NODE: "worker-1" } };
         const { script, values } = throughProxy({ url: httpProxy, exceptions: ["a", "b"] }, step);
 
-        const text = [script.render(values as Record<string, string>), ...programs].join("\n");
+        const text = [script.render(values), ...programs].join("\n");
 
         const seen = `${httpProxy} ${httpProxy} a,b`;
         assert.equal(node.run({ render: () => text }, {}).stdout, `curl ${seen}\napt-get ${seen}\nkubeadm\n`);
