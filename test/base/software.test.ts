@@ -111,7 +111,7 @@ describe("the software that offline/ builds", () => {
             const module = readFileSync(join(modules, `kubernetes-${version}`, "go.mod"), "utf8");
             const replaced = [...module.matchAll(/^\tk8s\.io\/\S+ => k8s\.io\/\S+ v(\S+)$/gm)].map(([, own]) => own);
 
-            assert.match(module, new RegExp(`^\tk8s\\.io/kubernetes v${version} // indirect$`, "m"));
+            assert.match(module, new RegExp(`^\tk8s\\.io/kubernetes v${version}$`, "m"));
             assert.deepEqual([...new Set(replaced)], [version.replace("1.", "0.")]);
         });
     });
