@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { opened } from "../../base/opened";
 import type { RemoteScript } from "../machine/remoteScript";
 import type { JoinArgs, Node } from "../node/node";
+import { tellJoins } from "./joinProgress";
 import { type LaneNode, turns } from "./lanes";
 
 /** No node waits for another one to join; what can disturb a running node goes through lanes. */
@@ -25,6 +26,16 @@ export function joinAll(
             node.join({ ...args, settlesAfter: [...first, standIn === undefined ? step : whenDone(step, standIn)] });
         }
     }
+    if (!pulumi.runtime.isDryRun()) {
+        const joins = lanes
+            .filter(({ isKnown }) => !isKnown)
+            .map(({ name }) => [name, endsWell(byName.get(name)?.member)] as const);
+        void tellJoins(new Map(joins), (line) => pulumi.log.info(line));
+    }
+}
+
+async function endsWell(step: RemoteScript | undefined): Promise<boolean> {
+    return typeof (await opened(step?.stdout).catch(() => undefined)) === "string";
 }
 
 /**
@@ -33,6 +44,5 @@ export function joinAll(
  * the engine leaves out what comes after it, also with --continue-on-error.
  */
 async function whenDone(step: RemoteScript, earlier: RemoteScript): Promise<RemoteScript> {
-    const isDone = pulumi.runtime.isDryRun() || typeof (await opened(step.stdout).catch(() => undefined)) === "string";
-    return isDone ? earlier : step;
+    return pulumi.runtime.isDryRun() || (await endsWell(step)) ? earlier : step;
 }

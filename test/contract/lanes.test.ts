@@ -37,4 +37,10 @@ describe("a lane of workers under the real engine", () => {
             ["1-membership", ...steps].map((step) => `change Command worker-${step}`),
         );
     });
+
+    it("lets new workers join beside one that is dead, and names it", () => {
+        stack.upAndFail({ ...upgraded, workerNodes: 13 }, "make Command worker-5-prepare", "--continue-on-error");
+
+        assert.match(stack.said, /9 of 10 joined; not worker-5$/m);
+    });
 });

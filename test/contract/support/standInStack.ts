@@ -13,6 +13,8 @@ const project = join(__dirname, "../../..");
 export class StandInStack {
     /** The folder of the program that runs. */
     program = project;
+    /** What the last update that failed has printed. */
+    said = "";
     private readonly folder = mkdtempSync(join(tmpdir(), "stand-in-stack-"));
     private readonly file = join(this.folder, "Pulumi.dev.yaml");
     private readonly environment = engineEnvironment(this.folder, ["command"]);
@@ -43,6 +45,7 @@ export class StandInStack {
         if (status === 0 || !stdout.includes(`failed as it was told: ${line}`)) {
             throw new Error(`the update did not fail at ${line}:\n${stdout}`);
         }
+        this.said = stdout;
         return this.log();
     }
 
