@@ -7,6 +7,7 @@ import { isSettled, underTraffic } from "../../support/change";
 import { startDocker } from "../../support/cluster";
 import { controlPlanes, localCluster } from "../../support/clusters";
 import { run, waitFor } from "../../support/command";
+import { policiesHold } from "../../support/policies";
 import { isHealthyWith } from "../../support/status";
 
 const cluster = localCluster("e2e-format", 218, { controlPlaneNodes: 3, workerNodes: 2 });
@@ -42,4 +43,6 @@ describe("a running cluster with format 1 of the state", () => {
     });
 
     it("has a HorizontalPodAutoscaler work then", () => autoscalerWorks(cluster));
+
+    it("enforces NetworkPolicies then", () => policiesHold(cluster, "worker-1", "worker-2"));
 });
