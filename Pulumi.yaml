@@ -110,8 +110,14 @@ config:
     description: 'Name of a kubeadm patch file to its text; for example {kube-apiserver0+merge.yaml: "metadata: {labels: {team: platform}}"}'
     default: {}
   cni:
-    description: "Pod network: flannel, or none to install one yourself; for example flannel"
+    description: "Pod network: flannel, cilium, or none to install one yourself; for example flannel"
     default: flannel
+  ciliumChart:
+    description: Version and digest of Cilium's Helm chart; for example 1.20.0@sha256:c5f013912360d1a334f44ef25f36da59ba3414cdb48f466ee12d0c4fdff27883
+    default: ""
+  ciliumValues:
+    description: "Values of Cilium's Helm chart; for example {hubble: {relay: {enabled: true}}}"
+    default: ""
   networkPolicies:
     description: Whether NetworkPolicies are enforced, or none is; for example enforced
     default: ""

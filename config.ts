@@ -5,6 +5,7 @@ import { autoscalingRules } from "./config/rules/autoscaling";
 import { platforms } from "./components/platforms/platforms";
 import type { ClusterConfig } from "./config/clusterConfig";
 import { projectName, projectNameProblems } from "./config/projectName";
+import { ciliumRules } from "./config/rules/cilium";
 import { containerdRules } from "./config/rules/containerd";
 import { controlPlaneFileRules } from "./config/rules/controlPlaneFiles";
 import { defaults, withDefaults } from "./config/defaults";
@@ -44,6 +45,7 @@ const rules: readonly Rule[] = [
     versionRules,
     subnetRules,
     policyRules,
+    ciliumRules,
     addressRules,
     extraArgsRules,
     controlPlaneFileRules,

@@ -12,6 +12,7 @@ import { clusterKeys, keys } from "../config/keys";
 import { etcdNames } from "../config/rules/etcd";
 import { nodeNames } from "../config/rules/nodes";
 import type { WorkerPool } from "../config/values/poolReader";
+import { defaultChart } from "../base/cilium";
 import { autoscalingPools } from "../config/pools";
 import type { Replacements } from "./replacements";
 import { neverRestored, type Restore } from "./restores";
@@ -44,6 +45,8 @@ export interface ClusterFacts
     readonly etcdNodes: readonly string[];
     /** Release of external etcd. */
     readonly etcdVersion?: string;
+    /** Of its chart, with `cni: cilium`. */
+    readonly ciliumVersion?: string;
     /** Settings of running components; what a change of them means is said before it is made. */
     readonly settings: Pick<ClusterConfig, SettingKey>;
     /** Without its login. */
@@ -79,6 +82,7 @@ export function facts(config: ClusterConfig, controlPlaneEndpoint: string, remem
         controlPlaneEndpoint,
         etcdNodes: etcdNames(config),
         ...(config.etcd === "stacked" ? {} : { etcdVersion: partsOf(config.kubernetesVersion).etcdRelease }),
+        ...(config.cni === "cilium" ? { ciliumVersion: (config.ciliumChart ?? defaultChart).version } : {}),
         ...platforms[config.platform].facts(config),
         settings: pick(config, settingKeys),
         ...describeProxy(proxyOf(config)),

@@ -3,6 +3,7 @@ import { namesWith } from "../config/key";
 import { clusterKeys, keys } from "../config/keys";
 import { staticPods } from "../config/values/staticPods";
 import { compareVersions, parseVersion } from "../config/values/version";
+import { ciliumChange } from "./cilium";
 import { type ClusterFacts, recorded } from "./clusterFacts";
 import { secretsStayReadable } from "./encryption";
 import { engineRules, platformChanges, replacedNodes, replacementRules } from "./replacements";
@@ -37,6 +38,7 @@ const rules: readonly Rule[] = [
     controlPlanesStay,
     filesOfFlagsStay,
     versionChange,
+    ciliumChange,
     oneAtATime,
     replacementRules,
     restoreRules,

@@ -104,8 +104,8 @@ export interface KubeadmClusterArgs {
     kubeProxy?: pulumi.Input<Record<string, any>>;
     /**
      * `nftables`, `iptables`, or `auto`: nftables if the first control plane can when the cluster is made, else
-     * iptables; it stays so. `none` makes no kube-proxy, for a pod network that does its work, such as Cilium; it
-     * takes `cni: none`. Where one ran, restart the machines: its rules stay until then.
+     * iptables; it stays so. `none` makes no kube-proxy, for a pod network that does its work; it takes `cni:
+     * cilium` or `cni: none`. Where one ran, restart the machines: its rules stay until then.
      * @default auto
      */
     kubeProxyMode?: pulumi.Input<string>;
@@ -134,10 +134,18 @@ export interface KubeadmClusterArgs {
      */
     patches?: pulumi.Input<Record<string, any>>;
     /**
-     * Pod network: `flannel`, or `none` to install one yourself.
+     * Pod network: `flannel`, `cilium`, or `none` to install one yourself.
      * @default flannel
      */
     cni?: pulumi.Input<string>;
+    /**
+     * Version and digest of Cilium's Helm chart.
+     */
+    ciliumChart?: pulumi.Input<string>;
+    /**
+     * Values of Cilium's Helm chart.
+     */
+    ciliumValues?: pulumi.Input<Record<string, any>>;
     /**
      * Whether NetworkPolicies are `enforced`, or `none` is.
      */

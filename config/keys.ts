@@ -1,3 +1,4 @@
+import { defaultChart } from "../base/cilium";
 import { apiServerPort } from "../base/ports";
 import { software } from "../base/software";
 import { awsKeys } from "../components/platforms/aws/settings";
@@ -5,6 +6,7 @@ import { hostsKeys } from "../components/platforms/hosts/settings";
 import { localKeys } from "../components/platforms/local/settings";
 import { otherInstances, restarts } from "./effects";
 import type { Keys } from "./key";
+import { ciliumChart } from "./values/ciliumChart";
 import { haproxy } from "./values/haproxy";
 import { httpProxy, noProxy } from "./values/httpProxy";
 import { workerPoolMap } from "./values/poolReader";
@@ -179,8 +181,8 @@ export const clusterKeys = {
     },
     /**
      * `nftables`, `iptables`, or `auto`: nftables if the first control plane can when the cluster is made, else iptables;
-     * it [stays](hosts.md#firewalls) so. `none` makes no kube-proxy, for a pod network that does its work, such as Cilium;
-     * it takes `cni: none`. Where one ran, restart the machines: its rules stay until then.
+     * it [stays](hosts.md#firewalls) so. `none` makes no kube-proxy, for a pod network that does its work;
+     * it takes `cni: cilium` or `cni: none`. Where one ran, restart the machines: its rules stay until then.
      */
     kubeProxyMode: {
         type: "text",
@@ -219,15 +221,29 @@ export const clusterKeys = {
         example: '{kube-apiserver0+merge.yaml: "metadata: {labels: {team: platform}}"}',
         setting: {},
     },
-    /** Pod network: `flannel`, or `none` to install one yourself. */
-    cni: { type: "text", read: oneOf(["flannel", "none"]), default: "flannel", fixed: "connects running pods" },
+    /** Pod network: `flannel`, `cilium`, or `none` to install one yourself. See [Cilium](cilium.md). */
+    cni: {
+        type: "text",
+        read: oneOf(["flannel", "cilium", "none"]),
+        default: "flannel",
+        fixed: "connects running pods",
+    },
+    /** Version and digest of Cilium's Helm chart. See [its upgrade](cilium.md#change-and-upgrade). */
+    ciliumChart: {
+        type: "text",
+        read: ciliumChart,
+        absent: `\`${defaultChart.version}\``,
+        example: `${defaultChart.version}@sha256:${defaultChart.sha256}`,
+    },
+    /** Values of Cilium's Helm chart. */
+    ciliumValues: { type: "map", read: anyMap, absent: "`{}`", example: "{hubble: {relay: {enabled: true}}}" },
     /**
      * Whether NetworkPolicies are `enforced`, or `none` is. See [network policies](#network-policies).
      */
     networkPolicies: {
         type: "text",
         read: oneOf(["enforced", "none"]),
-        computed: "`enforced` with `cni: flannel`, else `none`",
+        computed: "`none` with `cni: none`, else `enforced`",
         example: "enforced",
     },
     /** Whether metrics-server is `installed`, or `none` is. See [metrics](#metrics). */

@@ -1,3 +1,4 @@
+import { ciliumDownloads } from "../base/cilium";
 import {
     type Architecture,
     type Download,
@@ -34,9 +35,11 @@ export function usesFolder(config: ClusterConfig): boolean {
 /** The files of a cluster whose machines have these architectures. */
 export function neededFiles(config: ClusterConfig, architectures: readonly Architecture[]): NeededFile[] {
     const ofPlatform = platforms[config.platform].software?.(config).downloads ?? [];
-    return [...downloadLines(config.kubernetesVersion), ...ofPlatform]
+    const ofCilium = config.cni === "cilium" ? ciliumDownloads(config.ciliumChart) : [];
+    return [...downloadLines(config.kubernetesVersion), ...ofPlatform, ...ofCilium]
         .map((line) => line.split(" "))
         .filter(([, architecture]) => architectures.some((each) => each === architecture))
+        .filter(([, , path], index, all) => all.findIndex(([, , other]) => other === path) === index)
         .map(([, , path = "", sha256 = "-", checksums = ""]) => ({
             path,
             checksums,
@@ -56,7 +59,7 @@ export function architecturesOf(config: ClusterConfig, paths: readonly string[])
     return found.length === 0 ? ["amd64"] : found;
 }
 
-/** The images of a cluster, without those that its patches name. */
+/** The images of a cluster, without those that its patches or the chart of Cilium name. */
 export function neededImages(config: ClusterConfig): NeededImage[] {
     const names = [
         ...nodeImages(config.kubernetesVersion, "control-plane")

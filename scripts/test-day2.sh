@@ -3,7 +3,8 @@
 # test/e2e/scenarios/dayTwo are, with --all every one, else the one for which a run of all checks has time on a slow machine.
 # E2E_KILLS is at how many moments of a change an engine is killed, each in a change of its own: 2, up to 10, or 4-10 for the
 # fourth and those after it. An upgrade has all ten in one. E2E_YEARS is how often `years` goes through all of its changes.
-# E2E_KVM=1 has virtual machines use KVM instead of emulation.
+# E2E_KVM=1 has virtual machines use KVM instead of emulation. `cilium` is not one of --all: it takes E2E_CILIUM, a folder with
+# Helm and the chart as `npm run mirror` fills it.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/prepare.sh
 source "$(dirname "${BASH_SOURCE[0]}")/prepare.sh"

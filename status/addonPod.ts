@@ -1,4 +1,4 @@
-/** A pod of kube-proxy, CoreDNS, flannel, metrics-server, or what enforces NetworkPolicies. */
+/** A pod of kube-proxy, CoreDNS, the pod network, metrics-server, or what enforces NetworkPolicies. */
 export interface AddonPod {
     readonly namespace: string;
     readonly name: string;
@@ -29,7 +29,7 @@ export interface PodList {
  * ended stay as Failed or Succeeded, with others in their places.
  */
 export const addonPodsPath = `/api/v1/pods?${new URLSearchParams({
-    labelSelector: "k8s-app in (kube-proxy,kube-dns,flannel,network-policies,pulumi-kubeadm-metrics-server)",
+    labelSelector: "k8s-app in (kube-proxy,kube-dns,flannel,cilium,network-policies,pulumi-kubeadm-metrics-server)",
     fieldSelector: "status.phase!=Failed,status.phase!=Succeeded",
 }).toString()}`;
 

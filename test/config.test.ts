@@ -87,7 +87,7 @@ describe("parseConfig", () => {
             {
                 message: [
                     "Pulumi.dev.yaml has 2 problems:",
-                    '  cni: "weave" is not known; use flannel or none',
+                    '  cni: "weave" is not known; use flannel or cilium or none',
                     '  workerLabels: rack: YAML reads 012 as 10; write "012" in quotes, or 10',
                 ].join("\n"),
             },

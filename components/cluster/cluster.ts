@@ -9,9 +9,8 @@ import { installOnAdmin } from "../machine/installOnAdmin";
 import { type Admission, admissionOf } from "../node/admission";
 import { certificatesEnd, type NodeFacts, nodeFacts, sshCommands } from "./clusterOutputs";
 import { Etcd } from "../etcd/etcd";
-import { flannelManifest } from "../addons/flannel";
 import { MetricsServer } from "../addons/metricsServer";
-import { networkPoliciesManifest } from "../addons/networkPolicies";
+import { podNetwork } from "../addons/podNetwork";
 import { settleDns } from "../addons/settleDns";
 import { adminKubeconfig } from "../pki/kubeconfig";
 import { joinAll } from "./joinAll";
@@ -149,7 +148,9 @@ export class Cluster extends pulumi.ComponentResource {
                 ([addon, manifest]) =>
                     new Addon(`${prefix}${addon}`, { manifest, ...onAdmin, dependsOn }, { parent: this }),
             );
-        const addons = apply({ ...networkManifest(config), ...(exists ? {} : platform.addons) }, clusterSteps);
+        const endpoint = platform.endpoint.forNodes;
+        const network = podNetwork({ ...context, config, endpoint, prefix, exists, dependsOn: clusterSteps }, this);
+        const addons = apply(exists ? {} : platform.addons, clusterSteps);
         const lanes = machines.map(({ name: node, pool }) => ({
             name: node,
             lane: pool,
@@ -158,18 +159,14 @@ export class Cluster extends pulumi.ComponentResource {
         }));
         joinAll(nodes, lanes, [gate, ...runningEtcd], {
             evictions: evicted,
-            dependsOn: [...clusterSteps, declared, ...addons],
+            dependsOn: [...clusterSteps, declared, ...network.beforeNodes, ...addons],
         });
         const members = nodes.flatMap(({ member }) => member ?? []);
         // In an upgrade, a cloud controller may not be newer than any API server.
         apply(exists ? platform.addons : {}, members);
+        network.afterNodes(members);
         settleDns(`${name}-dns`, members, { ...context, hasOneNode: hasOneNode(config) }, { parent: this });
         encryptSecrets(`${name}-secrets`, nodes, context, this);
-        if (config.cni !== "none") {
-            const isRemoved = config.networkPolicies === "none";
-            const policies = { manifest: networkPoliciesManifest(), isRemoved, ...onAdmin, dependsOn: members };
-            new Addon(`${prefix}network-policies`, policies, { parent: this });
-        }
 
         new MetricsServer(
             `${prefix}metrics-server`,
@@ -189,7 +186,7 @@ export class Cluster extends pulumi.ComponentResource {
 
         this.etcdSnapshotsKey = uploadSnapshots(`${name}-uploads`, { config, platform, pki, nodes }, this);
         this.kubeconfig = adminKubeconfig(config.clusterName, platform.endpoint.forOperator, pki, "admin");
-        this.controlPlaneEndpoint = platform.endpoint.forNodes;
+        this.controlPlaneEndpoint = endpoint;
         this.caCertificate = caCertificate;
         this.caCertHash = pki.caCertHash;
         this.completed = pulumi.all(nodes.map(({ member }) => member?.urn));
@@ -233,8 +230,4 @@ function makeNode(
         },
         { parent },
     );
-}
-
-function networkManifest({ cni, podSubnet }: ClusterConfig): Readonly<Record<string, string>> {
-    return cni === "none" ? {} : { flannel: flannelManifest({ podSubnet }) };
 }

@@ -135,10 +135,10 @@ export function kubeletRules(config: ClusterConfig): string[] {
 export function kubeProxyRules(config: ClusterConfig): string[] {
     return [
         ...fieldProblems("kubeProxy", config.kubeProxy, kubeProxy, config.kubernetesVersion),
-        ...(config.kubeProxyMode === "none" && config.cni !== "none"
+        ...(config.kubeProxyMode === "none" && config.cni === "flannel"
             ? [
                   `kubeProxyMode: none leaves Services to the pod network, and ${config.cni} does not have them; ` +
-                      "set cni: none and install one that does, or leave it out",
+                      "set cni: cilium, or cni: none and install one that does, or leave it out",
               ]
             : []),
     ];

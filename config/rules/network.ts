@@ -96,7 +96,7 @@ function nodesAtMost(config: ClusterConfig, { surges }: PlatformTraits): { nodes
 export function policyRules({ cni, networkPolicies }: ClusterConfig): string[] {
     return cni === "none" && networkPolicies === "enforced"
         ? [
-              "networkPolicies: enforced goes with cni: flannel; with cni: none, your own pod network enforces them; use none",
+              "networkPolicies: enforced goes with cni: flannel or cilium; with cni: none, your own pod network enforces them; use none",
           ]
         : [];
 }

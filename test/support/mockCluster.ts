@@ -18,3 +18,12 @@ export async function mockCluster(
     new Cluster("dev", { ...firstUpdate, config, platform, data, ...args });
     return engine;
 }
+
+/** Names of the steps on machines that a step waits for. */
+export async function stepsBefore(engine: MockPulumi, step: string): Promise<string[]> {
+    const { options } = await engine.resource(step);
+    return options.dependsOn
+        .filter((urn) => urn.includes("command:remote:Command"))
+        .map((urn) => urn.slice(urn.lastIndexOf("::") + 2))
+        .sort();
+}

@@ -1,4 +1,4 @@
-import { parseTaint } from "../../../base/taint";
+import { tolerationsOf } from "../../../base/taint";
 
 export interface EbsArgs {
     readonly clusterName: string;
@@ -115,13 +115,6 @@ export function controllerDeployment(args: EbsArgs): Record<string, unknown> {
             },
         },
     };
-}
-
-/** Not of all taints: the controller must leave a node that is drained or dead. */
-function tolerationsOf(taints: readonly string[]): Record<string, string>[] {
-    return [...new Set(["node-role.kubernetes.io/control-plane:NoSchedule", ...taints])]
-        .map(parseTaint)
-        .map(({ key, effect }) => ({ key, operator: "Exists", effect }));
 }
 
 const nodeSelector = { ...labels, app: "ebs-csi-node" };

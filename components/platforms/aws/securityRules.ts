@@ -19,7 +19,7 @@ export interface Rule {
 /** What decides about the rules. */
 export interface RuleArgs {
     readonly etcd: "stacked" | "external";
-    readonly cni: "flannel" | "none";
+    readonly cni: "flannel" | "cilium" | "none";
     /** Whether a load balancer that the internet reaches is there. */
     readonly isPublic: boolean;
     /** What lets a bastion in that is there: the id of its security group, or a CIDR. Without it, one is made. */
@@ -33,6 +33,7 @@ const etcdClients: readonly [number, number] = [2379, 2379];
 const etcdAll: readonly [number, number] = [2379, 2380];
 const kubelet: readonly [number, number] = [10250, 10250];
 const vxlan: readonly [number, number] = [8472, 8472];
+const echoRequest: readonly [number, number] = [8, 0];
 const fragmentationNeeded: readonly [number, number] = [3, 4];
 
 /** The groups that a cluster needs. */
@@ -105,6 +106,7 @@ export function rulesOf(args: RuleArgs): Rule[] {
             })),
         ),
         ...(args.cni === "flannel" ? between("udp", vxlan, "pod network, VXLAN of flannel") : []),
+        ...(args.cni === "cilium" ? ciliumRules() : []),
         ...between("icmp", fragmentationNeeded, "path MTU discovery"),
         ...(["bastion", ...nodes, "etcd"] as const).map((from): Rule => ({
             from,
@@ -116,6 +118,15 @@ export function rulesOf(args: RuleArgs): Rule[] {
     // Of a bastion that is there, only its way to the cluster is the cluster's business.
     const mayCome = (from: Side, to: Side): boolean => exists(groups, from) || (from === "bastion" && to !== "anybody");
     return all.filter(({ from, to }) => mayCome(from, to) && exists(groups, to));
+}
+
+function ciliumRules(): Rule[] {
+    return [
+        ...between("udp", vxlan, "pod network, VXLAN of Cilium"),
+        ...between("tcp", [4240, 4240], "health checks of Cilium"),
+        ...between("icmp", echoRequest, "health checks of Cilium"),
+        ...between("tcp", [4244, 4244], "Hubble of Cilium"),
+    ];
 }
 
 function etcdRules({ etcd }: RuleArgs): Rule[] {

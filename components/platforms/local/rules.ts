@@ -17,7 +17,15 @@ export function localRules(config: ClusterConfig): string[] {
         problem === undefined
             ? [...sizeRules(config), ...overlapRules(config), ...balancerRules(config)]
             : [`localSubnet: ${problem}`];
-    return [...ofSubnet, ...pairRules(config), ...sshPortRules(config)];
+    return [...ofSubnet, ...pairRules(config), ...sshPortRules(config), ...cniRules(config)];
+}
+
+function cniRules({ cni }: ClusterConfig): string[] {
+    return cni === "cilium"
+        ? [
+              "cni: cilium needs images from the internet, which machines of platform local do not reach; use flannel, or platform hosts or aws",
+          ]
+        : [];
 }
 
 function pairRules({ localLoadBalancers: count, localSshPort }: ClusterConfig): string[] {

@@ -99,7 +99,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             given: { kubeProxyMode: "none" },
             expected: [
                 "kubeProxyMode: none leaves Services to the pod network, and flannel does not have them; " +
-                    "set cni: none and install one that does, or leave it out",
+                    "set cni: cilium, or cni: none and install one that does, or leave it out",
             ],
         },
         {

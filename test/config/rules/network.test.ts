@@ -14,7 +14,7 @@ describe("the network", () => {
             title: "policies are to be enforced in a pod network of the user's own",
             given: { cni: "none", networkPolicies: "enforced" },
             expected: [
-                "networkPolicies: enforced goes with cni: flannel; with cni: none, your own pod network enforces them; use none",
+                "networkPolicies: enforced goes with cni: flannel or cilium; with cni: none, your own pod network enforces them; use none",
             ],
         },
         {

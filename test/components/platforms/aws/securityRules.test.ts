@@ -74,6 +74,16 @@ describe("the rules of a cluster on AWS", () => {
         );
     });
 
+    it("with Cilium also let its health checks and Hubble through", () => {
+        const [own, other] = difference(rulesOf({ ...small, cni: "cilium" }), rulesOf(small));
+
+        assert.deepEqual(
+            [...new Set(own.map((rule) => rule.split(" ").slice(-2).join(" ")))],
+            ["tcp 4240", "icmp 8-0", "tcp 4244"],
+        );
+        assert.deepEqual(other, []);
+    });
+
     it("with a bastion that is there are its way in, and nothing about the bastion itself", () => {
         const [own, other] = difference(rulesOf({ ...small, bastion: "sg-1a" }), rulesOf(small));
 

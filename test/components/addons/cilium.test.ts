@@ -1,0 +1,52 @@
+import assert from "node:assert/strict";
+import { ciliumValues } from "../../../components/addons/ciliumValues";
+import type { ClusterConfig } from "../../../config/clusterConfig";
+import { neededFiles } from "../../../mirror/needs";
+import { configOf } from "../../support/configOf";
+import { mockCluster, stepsBefore } from "../../support/mockCluster";
+
+const config: ClusterConfig = { ...configOf({ controlPlaneNodes: 1, workerNodes: 1 }), cni: "cilium" };
+
+describe("Cilium", () => {
+    it("runs before the nodes of a new cluster join, in the place of flannel and its policies", async () => {
+        const engine = await mockCluster({}, { config });
+
+        const addons = (await engine.resources()).filter(({ type }) => type === "kubeadm:index:Addon");
+        assert.deepEqual(addons.map(({ name }) => name).sort(), ["cilium", "metrics-server"]);
+        assert.ok((await stepsBefore(engine, "worker-1-admit")).includes("cilium-install"));
+        assert.ok((await stepsBefore(engine, "cilium-rollout")).includes("worker-1-membership"));
+    });
+
+    it("changes in a running cluster after all nodes", async () => {
+        const engine = await mockCluster({}, { config, knownNodes: ["control-plane-1", "worker-1"] });
+
+        assert.deepEqual(await stepsBefore(engine, "cilium-install"), [
+            "control-plane-1-membership",
+            "worker-1-membership",
+        ]);
+    });
+
+    it("has a mirror hold Helm for each architecture, and the chart once", () => {
+        const paths = neededFiles(config, ["amd64", "arm64"]).map(({ path }) => path.split("/")[0] ?? "");
+
+        assert.deepEqual(
+            paths.filter((site) => site.includes("helm")),
+            ["get.helm.sh", "helm.cilium.io", "get.helm.sh"],
+        );
+    });
+
+    for (const [title, given, expected] of [
+        ["finds the API without a Service", {}, '"k8sServiceHost":"api.example.com","k8sServicePort":"443"'],
+        ["has hostPorts beside kube-proxy", {}, '"kubeProxyReplacement":false,"cni":{"chainingMode":"portmap"}'],
+        ["replaces kube-proxy", { kubeProxyMode: "none" }, '"kubeProxyReplacement":true,"loadBalancer"'],
+        ["enforces no policies if so told", { networkPolicies: "none" }, '"policyEnforcementMode":"never"'],
+        ["has one operator on one node", { workerNodes: 0 }, '"replicas":1'],
+        ["runs on tainted control planes", { controlPlaneTaints: ["own:NoExecute"] }, '"key":"own"'],
+    ] as const) {
+        it(title, () => {
+            const values = JSON.stringify(ciliumValues({ ...config, ...given }, "api.example.com:443"));
+
+            assert.ok(values.includes(expected), values);
+        });
+    }
+});

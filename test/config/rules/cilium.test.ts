@@ -1,0 +1,29 @@
+import assert from "node:assert/strict";
+import { configOf, problemsOf } from "../../support/configOf";
+import { chartOf, withCilium } from "../../support/withCilium";
+
+describe("the keys of Cilium", () => {
+    it("take a chart as people copy it, and no kube-proxy", () => {
+        const config = configOf({ ...withCilium, kubeProxyMode: "none", ciliumChart: ` v1.20.3@${"A".repeat(64)}\n` });
+
+        assert.deepEqual(config.ciliumChart, { version: "1.20.3", sha256: "a".repeat(64) });
+    });
+
+    it("refuse machines without internet access", () => {
+        assert.match(problemsOf({ cni: "cilium" }).join(), /^cni: cilium needs .* use flannel/);
+    });
+
+    for (const [given, expected] of [
+        [{ ciliumChart: "1.20.3" }, /^ciliumChart: "1.20.3" is not VERSION@sha256:DIGEST/],
+        [chartOf("../1.20.3"), /is not VERSION@sha256:DIGEST/],
+        [chartOf("1.9.0"), /^ciliumChart: 1.9.0 is too old; use 1.19.0 or newer$/],
+        [{ cni: "flannel", ciliumValues: { MTU: 1400 } }, /^ciliumValues: does nothing with cni: flannel/],
+        [{ ciliumValues: { kubeProxyReplacement: true } }, /follows from kubeProxyMode: none/],
+        [{ ciliumValues: { namespaceOverride: "cilium" } }, /runs in kube-system/],
+        [{ ciliumValues: { "hubble.ui.enabled": true } }, /write \{hubble: \{ui: \{enabled: …\}\}\}$/],
+    ] as const) {
+        it(`refuse ${JSON.stringify(given)}`, () => {
+            assert.match(problemsOf({ ...withCilium, ...given }).join(), expected);
+        });
+    }
+});

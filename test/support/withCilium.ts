@@ -1,0 +1,12 @@
+/** Settings of a cluster with Cilium, which takes machines with internet access. */
+export const withCilium = {
+    cni: "cilium",
+    platform: "aws",
+    awsZones: ["eu-central-1a", "eu-central-1b", "eu-central-1c"],
+    awsAllowedCidrs: ["203.0.113.7/32"],
+};
+
+/** The setting for a version of its chart. */
+export function chartOf(version: string): { ciliumChart: string } {
+    return { ciliumChart: `${version}@sha256:${"a".repeat(64)}` };
+}
