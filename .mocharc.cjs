@@ -1,7 +1,7 @@
 "use strict";
 /*
- * Mocha's configuration for the hermetic tests: those of `npm test`, or the files that are named. Tests of scripts that run on
- * machines start thousands of processes, so they have a command of their own.
+ * Mocha's configuration for the hermetic tests: those of `npm test`, or the files that are named. Tests of scripts, those that run
+ * on machines and those of the `npm` commands, start thousands of processes, so they have commands of their own.
  */
 const { availableParallelism } = require("node:os");
 
@@ -21,7 +21,7 @@ module.exports = {
     ],
     require: ["./test/support/fakeNodesFolder.ts", "./test/support/withoutProgramLog.ts"],
     spec: namesFiles ? [] : ["test/**/*.test.ts"],
-    ignore: namesFiles ? [] : ["test/e2e/**", "test/contract/**", "test/**/*.sh.test.ts"],
+    ignore: namesFiles ? [] : ["test/e2e/**", "test/contract/**", "test/{scripts,offline}/**", "test/**/*.sh.test.ts"],
     "forbid-only": true,
     parallel: true,
     jobs: Math.max(2, availableParallelism()),

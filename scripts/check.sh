@@ -13,3 +13,4 @@ npx prettier --check .
 git ls-files '*.sh' .ci/run | xargs shellcheck --external-sources
 npm test
 npm run test:machines
+npm run test:commands
