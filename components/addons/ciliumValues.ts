@@ -1,6 +1,7 @@
 import { tolerationsOf } from "../../base/taint";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { hasOneNode } from "../../config/pools";
+import { endpointParts } from "../../config/rules/addresses";
 import type { Json } from "../../config/values/readers";
 
 const oneNodeAtATime = { rollingUpdate: { maxUnavailable: 1 } };
@@ -10,12 +11,12 @@ const ofNewNodes = ["node.kubernetes.io/not-ready", "node.cloudprovider.kubernet
 
 /** What the cluster needs of Cilium's chart; `ciliumValues` come after it. The endpoint is `host:port` for nodes. */
 export function ciliumValues(config: ClusterConfig, endpoint: string): Record<string, Json> {
-    const [host = "", port = ""] = endpoint.split(":");
+    const { host, port } = endpointParts(endpoint);
     return {
         // Its own pool is all of 10.0.0.0/8.
         ipam: { mode: "kubernetes" },
         k8sServiceHost: host,
-        k8sServicePort: port,
+        k8sServicePort: String(port),
         kubeProxyReplacement: config.kubeProxyMode === "none",
         // Beside kube-proxy it has no hostPorts of its own.
         ...(config.kubeProxyMode === "none" ? {} : { cni: { chainingMode: "portmap" } }),
