@@ -15,6 +15,9 @@ main() {
   local folder root
   folder=$CACHE/virtual-machine-$(sha256sum <"${BASH_SOURCE[0]}" | cut --characters -16)
   root=$folder.part/root
+  # Machines that are created together need the same image.
+  exec 9>"$CACHE/virtual-machine.lock"
+  flock 9
   "$scripts/install-packages.sh" qemu-system-x86 qemu-utils mmdebstrap e2fsprogs iproute2
   if [[ ! -d $folder ]]; then
     rm --recursive --force --one-file-system "$folder.part"
