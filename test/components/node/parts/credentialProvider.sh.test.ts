@@ -17,12 +17,11 @@ describe("credential-provider.sh", () => {
 
     beforeEach(() => {
         node = fakeNode();
-        // A file holds its own address, and that of its checksum what openssl says of any.
-        const checksum = "0".repeat(64);
+        // A file holds its own address, and has the pinned checksum.
+        const checksum = ecrCredentialProvider.downloads[0]?.split(" ")[3] ?? "";
         node.stub(
             "curl",
             `while (($# > 1)); do [[ $1 == --output ]] && out=$2; shift; done
-            [[ $1 != *.sha256 ]] || set -- ${checksum}
             echo "$1" >"$out"`,
         );
         node.stub("openssl", `echo ${checksum}`);
@@ -35,10 +34,18 @@ describe("credential-provider.sh", () => {
         assert.equal(run.stdout, "worker-1: installing ecr-credential-provider\n");
         assert.match(
             node.read(program),
-            /^https:\/\/artifacts\.k8s\.io\/binaries\/cloud-provider-aws\/v1\.31\.0\/linux\/amd64\/ecr-credential-provider-linux-amd64$/m,
+            /^https:\/\/artifacts\.k8s\.io\/binaries\/cloud-provider-aws\/v1\.36\.2\/linux\/amd64\/ecr-credential-provider-linux-amd64$/m,
         );
         assert.equal(node.mode(program), "755");
         assert.match(node.read(`${folder}.yaml`), /^kind: CredentialProviderConfig$/m);
+    });
+
+    it("refuses a file with another checksum than the pinned one, whatever its site says", () => {
+        const other = "0".repeat(64);
+        node.stub("curl", `while (($# > 1)); do [[ $1 == --output ]] && out=$2; shift; done; echo ${other} >"$out"`);
+        node.stub("openssl", `echo ${other}`);
+
+        assert.match(provide().stderr, /ecr-credential-provider-linux-amd64 has checksum 0{64}, not 244b/);
     });
 
     it("fetches nothing when it is there", () => {

@@ -111,12 +111,33 @@ describe("ecrCredentialProvider", () => {
         );
     });
 
-    it("is there for both architectures, with its publisher's checksum", () => {
+    for (const [host, isAsked] of [
+        ["123456789012.dkr.ecr.eu-central-1.amazonaws.com", true],
+        ["123456789012.dkr.ecr-fips.us-east-1.amazonaws.com", true],
+        ["123456789012.dkr-ecr.eu-central-1.on.aws", true],
+        ["123456789012.dkr-ecr-fips.us-east-1.on.aws", true],
+        ["public.ecr.aws", false],
+        ["registry.k8s.io", false],
+    ] as const) {
+        it(`is ${isAsked ? "asked" : "not asked"} for a login of ${host}`, () => {
+            const { providers } = parse(ecrCredentialProvider.config) as { providers: { matchImages: string[] }[] };
+            const patterns = providers
+                .flatMap(({ matchImages }) => matchImages)
+                .map((glob) => new RegExp(`^${glob.replaceAll(".", "\\.").replaceAll("*", "[^.]*")}$`));
+
+            assert.equal(
+                patterns.some((pattern) => pattern.test(host)),
+                isAsked,
+            );
+        });
+    }
+
+    it("is there for both architectures, with a pinned checksum", () => {
         assert.deepEqual(
-            ecrCredentialProvider.downloads.map((line) => line.split(" ")),
+            ecrCredentialProvider.downloads.map((line) => line.replace(/ [0-9a-f]{64} /, " pinned ").split(" ")),
             ["amd64", "arm64"].map((each) => {
-                const path = `artifacts.k8s.io/binaries/cloud-provider-aws/v1.31.0/linux/${each}/ecr-credential-provider-linux-${each}`;
-                return ["ecr-credential-provider", each, path, "-", `${path}.sha256`];
+                const path = `artifacts.k8s.io/binaries/cloud-provider-aws/v1.36.2/linux/${each}/ecr-credential-provider-linux-${each}`;
+                return ["ecr-credential-provider", each, path, "pinned", `${path}.sha256`];
             }),
         );
     });
