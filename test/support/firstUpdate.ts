@@ -1,5 +1,5 @@
 import type * as random from "@pulumi/random";
-import type { ClusterArgs } from "../../components/cluster/cluster";
+import type { ClusterArgs } from "../../components/cluster/clusterArgs";
 import { clusterData } from "../../components/cluster/restore";
 import { noSnapshot } from "../../components/etcd/snapshotFile";
 

@@ -1,5 +1,6 @@
 import { neverRestored } from "../../changes/restores";
-import { Cluster, type ClusterArgs } from "../../components/cluster/cluster";
+import { Cluster } from "../../components/cluster/cluster";
+import type { ClusterArgs } from "../../components/cluster/clusterArgs";
 import { createPlatform } from "../../components/platforms/platforms";
 import { clusterOutputs } from "./clusterOutputs";
 import { configOf } from "./configOf";
