@@ -9,7 +9,7 @@ import { handOverTokens, pool, userDataFor } from "../../support/selfJoining";
 import { virtualHost } from "../../support/virtual/host";
 import { slowSeconds, VirtualMachine } from "../../support/virtual/machine";
 import { runProbe } from "../../support/virtual/probe";
-import { fewPods, fewProbes } from "../../support/virtual/settings";
+import { lightLoad } from "../../support/virtual/settings";
 
 const prefix = "172.31.211";
 const machines = new ExistingMachines("existing-cloud-e2e", prefix);
@@ -18,11 +18,12 @@ const cluster = newCluster("e2e-cloud-init", {
     controlPlaneNodes: 1,
     workerNodes: 0,
     hostsBastion: "load-balancer",
-    ...fewPods,
-    ...fewProbes,
+    ...lightLoad,
     ...containerSettings,
 });
 const instance = { id: "i-0aaaaaaaaaaaaaaa1", address: `${prefix}.22`, allowed: "GetParameter" } as const;
+/** A pod that comes before it is tried again and again, which leaves flannel no time to start. */
+const untilFlannelRuns = `timeout ${slowSeconds} sh -c 'until [ -e /run/flannel/subnet.env ]; do sleep 10; done'`;
 
 describe("user data of platform aws, run by cloud-init on virtual machines", function () {
     this.timeout(3 * slowSeconds * 1000);
@@ -53,6 +54,7 @@ describe("user data of platform aws, run by cloud-init on virtual machines", fun
         await onBoth(async (machine, node) => {
             // Its exit code tells of warnings too.
             await machine.run("cloud-init status --wait --long");
+            await machine.run(untilFlannelRuns);
             await runProbe(cluster, node);
         });
         assert.deepEqual(aws.refusals, []);
@@ -83,6 +85,7 @@ describe("user data of platform aws, run by cloud-init on virtual machines", fun
             await machine.powerOn();
 
             assert.equal(await machine.run("cat /var/tmp/ended"), "whole\n");
+            await machine.run(untilFlannelRuns);
             await runProbe(cluster, node);
         }));
 

@@ -21,6 +21,7 @@ export async function runProbe(cluster: LocalCluster, nodeName: string, atEnd = 
     const command = ["/bin/busybox", "sh", "-c", script];
     const spec = {
         nodeName,
+        restartPolicy: "Never",
         tolerations: [{ operator: "Exists" }],
         terminationGracePeriodSeconds: 60,
         containers: [{ name, image, command, volumeMounts: [{ name: "host", mountPath: "/host" }] }],

@@ -1,13 +1,17 @@
 const withoutProbes = { name: "kube-proxy", startupProbe: null, livenessProbe: null };
 
-/** Pods that an emulated machine has no time for. */
-export const fewPods = { metricsServer: "none", networkPolicies: "none" };
-
-/** There a probe of kube-proxy's nftables takes longer than its period. */
-export const fewProbes = {
+/** Leaves out what emulated workers have no time for. */
+export const lightLoad = {
+    metricsServer: "none",
+    networkPolicies: "none",
     patches: {
-        "kubeproxydaemonset+strategic.json": JSON.stringify({
-            spec: { template: { spec: { containers: [withoutProbes] } } },
-        }),
+        // There a probe of kube-proxy's nftables takes longer than its period.
+        "kubeproxydaemonset+strategic.json": ofPods({ containers: [withoutProbes] }),
+        // CoreDNS would be restarted by its probes before it has started. Lookups so cross the pod network too.
+        "corednsdeployment+strategic.json": ofPods({ nodeName: "control-plane-1" }),
     },
 };
+
+function ofPods(spec: unknown): string {
+    return JSON.stringify({ spec: { template: { spec } } });
+}
