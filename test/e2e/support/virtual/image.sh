@@ -6,6 +6,8 @@ set -o errexit -o nounset -o pipefail
 scripts=$(dirname "${BASH_SOURCE[0]}")/../../../../scripts
 # shellcheck source=scripts/cache.sh
 source "$scripts/cache.sh"
+# shellcheck source=scripts/progress.sh
+source "$scripts/progress.sh"
 
 readonly installed=(apparmor apt-utils ca-certificates cloud-init curl dbus libpam-systemd linux-image-cloud-amd64 netplan.io
   openssh-server sudo systemd-resolved unattended-upgrades)
@@ -16,8 +18,7 @@ main() {
   folder=$CACHE/virtual-machine-$(sha256sum <"${BASH_SOURCE[0]}" | cut --characters -16)
   root=$folder.part/root
   # Machines that are created together need the same image.
-  exec 9>"$CACHE/virtual-machine.lock"
-  flock 9
+  lock_cache
   "$scripts/install-packages.sh" qemu-system-x86 qemu-utils mmdebstrap e2fsprogs iproute2
   if [[ ! -d $folder ]]; then
     rm --recursive --force --one-file-system "$folder.part"
