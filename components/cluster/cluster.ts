@@ -56,7 +56,7 @@ export class Cluster extends pulumi.ComponentResource {
             child,
         );
         const context = nodeContext(args, pki, etcdMachines);
-        const phase = { ...args, ...child, name, context, exists };
+        const phase = { ...args, ...child, name, context, machines, etcdMachines, exists };
         const balancers = loadBalancers(phase);
         platform.whenBalancing?.(balancers);
         // Where machines are replaced, one may wait for the eviction of another one.

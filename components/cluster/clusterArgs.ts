@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import type * as random from "@pulumi/random";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import type { Beginning } from "../etcd/sendSnapshot";
+import type { Machine } from "../machine/machine";
 import type { Admission } from "../node/admission";
 import type { NodeContext } from "../node/context";
 import type { Platform } from "../platforms/platform";
@@ -31,6 +32,10 @@ export interface PhaseArgs extends ClusterArgs {
     readonly name: string;
     readonly parent: pulumi.Resource;
     readonly context: NodeContext;
+    /** Those that become nodes. */
+    readonly machines: readonly Machine[];
+    /** Those that become members of external etcd. */
+    readonly etcdMachines: readonly Machine[];
     /** Whether an earlier update has completed the cluster. */
     readonly exists: boolean;
 }

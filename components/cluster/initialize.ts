@@ -20,14 +20,13 @@ export interface Initialized {
 
 /** Prepares all machines, makes external etcd, and runs `kubeadm init` on the first control plane. */
 export function initialize(args: PhaseArgs, evictions: pulumi.Resource): Initialized {
-    const { name, parent, platform, exists, snapshot } = args;
+    const { name, parent, machines, etcdMachines, exists, snapshot } = args;
     const snapshotName = `${name}-snapshot`;
-    const machines = platform.machines.filter(({ role }) => role === "etcd");
     const etcd =
         args.config.etcd === "stacked"
             ? undefined
-            : new Etcd(`${name}-etcd`, { ...args, machines, evictions, snapshotName }, { parent });
-    const nodes = platform.machines.filter(({ role }) => role !== "etcd").map((machine) => makeNode(machine, args));
+            : new Etcd(`${name}-etcd`, { ...args, machines: etcdMachines, evictions, snapshotName }, { parent });
+    const nodes = machines.map((machine) => makeNode(machine, args));
     const [first] = nodes;
     if (first === undefined) {
         throw new pulumi.ResourceError("the platform gave no machines", parent);
