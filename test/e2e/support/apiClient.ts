@@ -1,20 +1,37 @@
 import { readFileSync } from "node:fs";
-import { request } from "node:https";
+import { Agent, request } from "node:https";
 import { text as readAll } from "node:stream/consumers";
-import { type Access, accessOf } from "../../../status/askApi";
+import { createSecureContext } from "node:tls";
+import { accessOf } from "../../../status/askApi";
 
 const limitMilliseconds = 2000;
 
 /** Calls to the API server, each with a connection of its own and a limit of two seconds. */
 export class ApiClient {
-    private readonly access: Access;
+    private readonly server: string;
+    private readonly agent: Agent;
 
-    constructor(kubeconfigFile: string, server?: string) {
-        const access = accessOf(readFileSync(kubeconfigFile, "utf8"));
-        this.access = { ...access, server: server ?? access.server };
+    /** With `keepAlive` calls share connections, which costs a tenth of the processor time. */
+    constructor(
+        private readonly kubeconfigFile: string,
+        server?: string,
+        keepAlive = false,
+    ) {
+        const { ca, cert, key, server: own } = accessOf(readFileSync(kubeconfigFile, "utf8"));
+        this.server = server ?? own;
+        this.agent = new Agent({
+            secureContext: createSecureContext({ ca, cert, key }),
+            keepAlive,
+            maxCachedSessions: 0,
+        });
     }
 
-    get(path: string, server = this.access.server): Promise<string> {
+    /** The same client as a controller is one: it keeps its connection. */
+    keptAlive(): ApiClient {
+        return new ApiClient(this.kubeconfigFile, this.server, true);
+    }
+
+    get(path: string, server = this.server): Promise<string> {
         return this.call("GET", path, undefined, server);
     }
 
@@ -23,14 +40,10 @@ export class ApiClient {
         return this.call("PATCH", `${path}?fieldManager=e2e&force=true`, JSON.stringify(object));
     }
 
-    private call(method: string, path: string, body?: string, server = this.access.server): Promise<string> {
+    private call(method: string, path: string, body?: string, server = this.server): Promise<string> {
         return new Promise((resolve, reject) => {
-            const { ca, cert, key } = this.access;
             const call = request(new URL(path, server), {
-                ca,
-                cert,
-                key,
-                agent: false,
+                agent: this.agent,
                 method,
                 headers: { "content-type": "application/apply-patch+yaml" },
                 signal: AbortSignal.timeout(limitMilliseconds),

@@ -270,9 +270,8 @@ export class LocalCluster {
         };
     }
 
-    /** At a low priority: elsewhere the engine does not take processors from the cluster and its clients. */
     private script(name: string, ...args: string[]): Command {
-        return new Command("nice", ["-n", "5", join(project, "scripts", name), ...args], {
+        return new Command(join(__dirname, "low-priority.sh"), [join(project, "scripts", name), ...args], {
             environment: this.environment(),
             folder: project,
         });

@@ -24,7 +24,7 @@ export class Ledger {
     static async start(api: ApiClient): Promise<Ledger> {
         const before = await api.get(object).then(numberIn, () => 0);
         await api.apply(object, configMap(before));
-        return new Ledger(api, before);
+        return new Ledger(api.keptAlive(), before);
     }
 
     /** Stops counting; throws when the cluster holds another number than was acknowledged. */
