@@ -9,7 +9,7 @@ import { handOverTokens, pool, userDataFor } from "../../support/selfJoining";
 import { virtualHost } from "../../support/virtual/host";
 import { slowSeconds, VirtualMachine } from "../../support/virtual/machine";
 import { runProbe } from "../../support/virtual/probe";
-import { lightLoad } from "../../support/virtual/settings";
+import { calmFlannel, lightLoad } from "../../support/virtual/settings";
 
 const prefix = "172.31.211";
 const machines = new ExistingMachines("existing-cloud-e2e", prefix);
@@ -40,6 +40,7 @@ describe("user data of platform aws, run by cloud-init on virtual machines", fun
         hosts = { "load-balancer": await machines.make(5), "control-plane-1": await machines.make(11) };
         cluster.configure({ hosts, hostsKey: await encrypted(cluster, machines.key) });
         await cluster.start().succeeds();
+        await cluster.kubectl(calmFlannel);
     });
 
     after(async () => {

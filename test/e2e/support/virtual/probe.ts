@@ -37,5 +37,5 @@ export async function runProbe(cluster: LocalCluster, nodeName: string, atEnd = 
 
 /** Each question takes an emulated machine time that it lacks for its work. */
 function slowly<T>(what: string, check: () => Promise<T | undefined>): Promise<T> {
-    return waitFor(what, slowSeconds, () => pause(3000).then(check));
+    return waitFor(what, slowSeconds, () => pause(10_000).then(check));
 }

@@ -12,6 +12,12 @@ export const lightLoad = {
     },
 };
 
+/** Arguments of kubectl. flannel runs iptables for each of its rules every 5 s, which keeps an emulated processor busy. */
+export const calmFlannel = [
+    ...["set", "env", "--namespace", "kube-flannel", "daemonset/kube-flannel-ds"],
+    "FLANNELD_IPTABLES_RESYNC=300",
+];
+
 function ofPods(spec: unknown): string {
     return JSON.stringify({ spec: { template: { spec } } });
 }
