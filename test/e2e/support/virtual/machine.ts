@@ -19,10 +19,14 @@ export interface VirtualMachineSpec {
     readonly hostKey?: string;
 }
 
-/** Emulation works on every computer, and is ten times slower. A newer processor takes longer to emulate. */
+/**
+ * Emulation works on every computer, and is ten times slower. A newer processor takes longer to emulate.
+ * The clock of a busy machine counts instructions, 2 ns each, and so falls behind. By the real one containerd misses its fixed
+ * limit of 10 s to delete a container that has ended, each time anew, and the pod never starts.
+ */
 const processor =
     process.env["E2E_KVM"] === undefined
-        ? ["-accel", "tcg,thread=multi", "-cpu", "Nehalem"]
+        ? ["-accel", "tcg", "-cpu", "Nehalem", "-icount", "shift=1"]
         : ["-accel", "kvm", "-cpu", "host"];
 
 const preloadImages = `mountpoint --quiet /opt/mirror || mount /opt/mirror

@@ -4,6 +4,8 @@ const withoutProbes = { name: "kube-proxy", startupProbe: null, livenessProbe: n
 export const lightLoad = {
     metricsServer: "none",
     networkPolicies: "none",
+    // A kubelet reports by the clock of its machine, which is slow while that is busy.
+    controllerManagerExtraArgs: { "node-monitor-grace-period": "10m" },
     patches: {
         // There a probe of kube-proxy's nftables takes longer than its period.
         "kubeproxydaemonset+strategic.json": ofPods({ containers: [withoutProbes] }),
