@@ -59,7 +59,7 @@ describe("user data of platform aws, run by cloud-init on virtual machines", fun
             await machine.run("cloud-init status --wait --long");
             await machine.run(untilFlannelRuns);
             await runProbe(cluster, node);
-            assert.doesNotMatch(await machine.run("journalctl --unit kubelet --lines 50"), /Unable to read config path/);
+            assert.equal(await machine.run("stat --format %F /etc/kubernetes/manifests"), "directory\n");
         });
         assert.deepEqual(aws.refusals, []);
     });
