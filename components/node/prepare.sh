@@ -12,6 +12,8 @@ main() {
   prepare_kernel
   order_shutdown_delays
   install_credential_provider
+  # kubeadm makes none on a worker, whose kubelet then logs an error each second.
+  [[ -d /etc/kubernetes/manifests ]] || install -d -m 0700 /etc/kubernetes/manifests
   # What never came up has nothing to disturb, and must not try again with what it did not start with.
   if is_node && [[ -e /etc/kubernetes/pulumi-kubeadm/member ]]; then
     if [[ $ROLE == control-plane ]]; then

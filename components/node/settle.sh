@@ -35,8 +35,6 @@ settle_kubelet() {
   [[ ! -e $kubelet_mark ]] || waits=yes
   [[ $waits == yes ]] || cp "$kubelet_config" "$kubelet_mark"
   keep_kubelet
-  # kubeadm makes none on a worker, whose kubelet then logs an error each second.
-  [[ -d /etc/kubernetes/manifests ]] || install -d -m 0700 /etc/kubernetes/manifests
   before=$(kubelet_state)
   install_programs kubelet
   install_kubelet_unit || true

@@ -9,8 +9,6 @@ main() {
   # An unattended upgrade restarts networkd, which then takes away the routes and rules of a pod network.
   put_file /etc/systemd/networkd.conf.d/50-pulumi-kubeadm.conf 0644 \
     $'[Network]\nManageForeignRoutes=no\nManageForeignRoutingPolicyRules=no'
-  # kubeadm makes none on a worker, whose kubelet then logs an error each second.
-  install -d -m 0700 /etc/kubernetes/manifests
   phase "leaving the service $unit"
   write_file "$program" 0700 "$SELF_JOIN" || true
   write_file "/etc/systemd/system/$unit.service" 0644 "$(service)" || true

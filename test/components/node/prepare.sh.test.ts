@@ -220,6 +220,15 @@ describe("prepare.sh", () => {
             assert.equal(node.exists("/etc/containerd/config.toml"), false);
         });
 
+        it("gives a running worker the folder in which its kubelet looks for static pods", () => {
+            node.write("/etc/kubernetes/kubelet.conf", "good");
+            node.write("/etc/kubernetes/pulumi-kubeadm/member", "");
+
+            node.run(withoutPrograms, { ...values, ROLE: "worker" });
+
+            assert.equal(node.mode("/etc/kubernetes/manifests"), "700");
+        });
+
         it("fetches nothing for a running node that has it, and asks no site", () => {
             node.write("/usr/local/bin/containerd", "", 0o755);
             node.run(prepare, values);

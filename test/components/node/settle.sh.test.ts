@@ -44,14 +44,6 @@ describe("settle.sh", () => {
         );
     });
 
-    it("gives a worker the folder in which its kubelet looks for static pods", () => {
-        const node = runningNode("worker");
-
-        node.settle();
-
-        assert.equal(node.mode("/etc/kubernetes/manifests"), "700");
-    });
-
     it("compares a worker's programs and kubelet alone", () => {
         const node = runningNode("worker");
 

@@ -25,14 +25,6 @@ describe("user-data.sh", () => {
         ]);
     });
 
-    it("makes the folder of static pods, which the kubelet would miss each second", () => {
-        const node = fakeNode();
-
-        node.run(userData, { NODE: "gpu", SELF_JOIN: "the script" });
-
-        assert.equal(node.mode("/etc/kubernetes/manifests"), "700");
-    });
-
     it("has networkd leave the routes and rules of a pod network alone", () => {
         const node = fakeNode();
 
