@@ -12,6 +12,9 @@ const labels = { app: "flannel", "k8s-app": "flannel", tier: "node" };
 const commonLabels = { "k8s-app": "flannel" };
 const rbac = "rbac.authorization.k8s.io";
 
+// Pods have the network of their machine, where upstream's 8081 is often taken. flannel ends if it cannot listen.
+const health = { host: "127.0.0.1", port: 10267 };
+
 const cniConfiguration = {
     name: "cbr0",
     cniVersion: "0.3.1",
@@ -122,8 +125,14 @@ function podSpec(): Record<string, unknown> {
             {
                 name: "kube-flannel",
                 image: flanneld,
-                // Without it flannel takes the interface of the default route, which may be another one than the nodes' own.
-                command: ["/opt/bin/flanneld", "--ip-masq", "--kube-subnet-mgr", "--iface=$(NODE_ADDRESS)"],
+                command: [
+                    ...["/opt/bin/flanneld", "--ip-masq", "--kube-subnet-mgr"],
+                    ...[`--healthz-ip=${health.host}`, `--healthz-port=${health.port}`],
+                    // Without it flannel takes the interface of the default route, which may be another one than the nodes' own.
+                    "--iface=$(NODE_ADDRESS)",
+                ],
+                // A rollout waits for it. Once flannel has set up its network, it says that it is ready for good.
+                startupProbe: { httpGet: { ...health, path: "/readyz" }, periodSeconds: 1, failureThreshold: 600 },
                 env: [
                     { name: "NODE_ADDRESS", valueFrom: { fieldRef: { fieldPath: "status.hostIP" } } },
                     { name: "POD_NAME", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } },

@@ -89,6 +89,17 @@ describe("flannelManifest", () => {
         });
     });
 
+    it("is ready when flannel says so, at a port that only its machine reaches", () => {
+        const { spec } = find("DaemonSet") as Resource & { spec: DaemonSetSpec };
+        const [main] = spec.template.spec.containers;
+
+        assert.deepEqual(main?.startupProbe?.httpGet, { host: "127.0.0.1", port: 10267, path: "/readyz" });
+        assert.deepEqual(
+            main.command.filter((flag) => flag.startsWith("--healthz")),
+            ["--healthz-ip=127.0.0.1", "--healthz-port=10267"],
+        );
+    });
+
     it("mounts only volumes that it has", () => {
         const { spec } = find("DaemonSet") as Resource & { spec: DaemonSetSpec };
         const pod = spec.template.spec;
@@ -118,6 +129,7 @@ interface Container {
     readonly image: string;
     readonly command: readonly string[];
     readonly env?: readonly unknown[];
+    readonly startupProbe?: { readonly httpGet: unknown };
     readonly volumeMounts: readonly { readonly name: string }[];
 }
 
