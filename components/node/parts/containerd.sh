@@ -104,7 +104,7 @@ containerd_unit() {
   cat <<UNIT
 [Unit]
 Description=containerd
-After=network.target local-fs.target
+After=network.target local-fs.target dbus.service
 
 [Service]
 Type=notify
@@ -115,6 +115,7 @@ KillMode=process
 Delegate=yes
 OOMScoreAdjust=-999
 TasksMax=infinity
+LimitNPROC=infinity
 ${CONTAINERD_ENVIRONMENT:+EnvironmentFile=-$containerd_settings/environment}
 [Install]
 WantedBy=multi-user.target

@@ -106,6 +106,12 @@ describe("prepare.sh", () => {
             assert.match(config, /^sandbox = "registry\.k8s\.io\/pause:3\.10\.2"$/m);
         });
 
+        it("starts containerd after the bus, and keeps the machine's limit of a user's processes from containers", () => {
+            const unit = prepared.read("/etc/systemd/system/containerd.service");
+            assert.match(unit, /^After=.* dbus\.service$/m);
+            assert.match(unit, /^LimitNPROC=infinity$/m);
+        });
+
         it("installs exactly the programs of the version", () => {
             const programs = Object.entries(prepared.files()).filter(([file]) => file.startsWith("/usr/local/bin/"));
             assert.deepEqual(Object.fromEntries(programs), {
