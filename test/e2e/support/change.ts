@@ -53,6 +53,13 @@ export async function isSettled(cluster: LocalCluster): Promise<void> {
     assert.deepEqual(again.events.work(), []);
 }
 
+/** Waits for the pods of kubeadm's addons, which Kubernetes goes on replacing after an update has ended. */
+export async function addonsAreRolledOut(cluster: LocalCluster): Promise<void> {
+    for (const addon of ["deployment/coredns", "daemonset/node-dns", "daemonset/kube-proxy"]) {
+        await cluster.kubectl(["rollout", "status", "--namespace", "kube-system", addon, "--timeout", "300s"]);
+    }
+}
+
 /** Waits until no API server answers. */
 export async function isSilent(cluster: LocalCluster): Promise<void> {
     await waitFor("no API server to answer", 120, () =>

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { isSettled, underTraffic } from "../../support/change";
+import { addonsAreRolledOut, isSettled, underTraffic } from "../../support/change";
 import { controlPlanes, localCluster } from "../../support/clusters";
 import { lines, run, waitFor } from "../../support/command";
 import { isAt, killed, killedAt, type Moment } from "../../support/interrupted";
@@ -72,9 +72,7 @@ describe(`an upgrade from ${from} to ${to}`, () => {
     }).timeout(3_600_000);
 
     it("has brought every kubelet, component and addon to the version, and lets all nodes take pods", async () => {
-        for (const addon of ["deployment/coredns", "daemonset/node-dns", "daemonset/kube-proxy"]) {
-            await cluster.kubectl(["rollout", "status", "--namespace", "kube-system", addon, "--timeout", "300s"]);
-        }
+        await addonsAreRolledOut(cluster);
 
         assert.deepEqual(await kubelets(), allAt(to));
         assert.deepEqual(await images(), [
