@@ -8,6 +8,7 @@ import type { Admission } from "./admission";
 import { hasOneNode } from "../../config/pools";
 import { proxyOf } from "../../config/proxy";
 import { corednsPatch } from "../addons/coredns";
+import { kubeProxyPatch } from "../addons/kubeProxy";
 import { kubeletConfiguration, kubeProxyConfiguration, mergeSettings, type Settings } from "./componentConfig";
 import { clientUrls } from "../etcd/steps";
 import type { ClusterConfigurationArgs } from "./kubeadmConfig";
@@ -141,7 +142,7 @@ export function joiningContext(
             mergeSettings(platform.kubeProxy, config.kubeProxy),
         ),
         kubeProxyMode: config.kubeProxyMode,
-        patches: { ...corednsPatch(config.patches, hasOneNode(config)), ...config.patches },
+        patches: { ...corednsPatch(config.patches, hasOneNode(config)), ...kubeProxyPatch(config), ...config.patches },
         controlPlaneFiles: config.controlPlaneFiles,
         encryptionKeyVersion: config.encryptionKeyVersion ?? 0,
         cni: config.cni,

@@ -26,7 +26,7 @@ export function patchRules(config: ClusterConfig): string[] {
                     `for example kube-apiserver0+strategic.yaml; targets are ${patchTargets.join(", ")}`,
             ];
         }
-        if (target === "kubeproxydaemonset" && minor !== undefined && minor < 37) {
+        if (target === "kubeproxydaemonset" && minor !== undefined && !patchesKubeProxy(config.kubernetesVersion)) {
             return [`patches: ${file} needs Kubernetes 1.37; kubeadm 1.${minor} does not patch kube-proxy`];
         }
         const problem = contentProblem(content, type === "json");
@@ -65,4 +65,9 @@ function isListOfOperations(value: unknown): boolean {
             return operations.some((known) => known === op) && typeof path === "string";
         })
     );
+}
+
+/** Whether kubeadm of a version applies patches to kube-proxy. */
+export function patchesKubeProxy(kubernetesVersion: string): boolean {
+    return (parseVersion(kubernetesVersion)?.minor ?? 0) >= 37;
 }
