@@ -8,7 +8,7 @@ const limitMilliseconds = 2000;
 
 /** Calls to the API server, each with a connection of its own and a limit of two seconds. */
 export class ApiClient {
-    private readonly server: string;
+    readonly server: string;
     private readonly agent: Agent;
 
     /** With `keepAlive` calls share connections, which costs a tenth of the processor time. */

@@ -60,7 +60,7 @@ export class Workload {
         this.timer = setInterval(() => this.fromOutside.push(call(url)), 1000 / callsPerSecond).unref();
     }
 
-    /** Starts it on these nodes; the port of the last one is called from outside. */
+    /** Starts it on these nodes, where it does not run yet, and counts from now; the port of the last one is called from outside. */
     static async start(cluster: LocalCluster, nodes: readonly string[]): Promise<Workload> {
         const entrance = nodes.at(-1) ?? "";
         await cluster.kubectl(["apply", "--filename", "-"], service());
@@ -90,7 +90,7 @@ export class Workload {
         });
     }
 
-    /** What became of the calls from these nodes since it was started, and of those from outside. */
+    /** What became of the calls from these nodes since it was started, and of those from outside. Its pods stay. */
     async stop(nodes: readonly string[]): Promise<Record<Use, Calls>> {
         clearInterval(this.timer);
         const callers = { dns: [] as Call[][], service: [] as Call[][] };
@@ -100,7 +100,6 @@ export class Workload {
                 callers[use].push(callsOf(lines, use).filter(({ at }) => at >= this.since));
             }
         }
-        await this.cluster.kubectl(["delete", `daemonset/${name}`, `service/${name}`]);
         return {
             dns: sumOf(callers.dns),
             service: sumOf(callers.service),
@@ -111,7 +110,7 @@ export class Workload {
     private async linesOf(node: string): Promise<string> {
         const path = `jsonpath={.items[?(@.spec.nodeName=="${node}")].metadata.name}`;
         const pod = await this.cluster.kubectl(["get", "pods", "--selector", `app=${name}`, "--output", path]);
-        return this.cluster.kubectl(["logs", pod]);
+        return this.cluster.kubectl(["logs", pod, `--since=${Math.ceil((now() - this.since) / 1000) + 30}s`]);
     }
 }
 
@@ -124,6 +123,7 @@ export async function underWorkload(
     const workload = await Workload.start(cluster, nodes);
     await work();
     const calls = await workload.stop(nodes);
+    await cluster.kubectl(["delete", `daemonset/${name}`, `service/${name}`]);
     for (const use of uses) {
         const { all, failed, longestGap } = calls[use];
         assert.ok(all > 0, `no call of the kind ${use} was made`);

@@ -4,7 +4,7 @@ import type { LocalCluster } from "../../support/cluster";
 import { controlPlanes, localCluster } from "../../support/clusters";
 import { pause, run, waitFor } from "../../support/command";
 import { Ledger } from "../../support/ledger";
-import { holderOfAddress } from "../../support/loadBalancers";
+import { addressIsTaken, holderOfAddress } from "../../support/loadBalancers";
 import { statusOf } from "../../support/status";
 import { answeredWithin, Traffic } from "../../support/traffic";
 import { now, type Use, uses, Workload } from "../../support/workload";
@@ -23,14 +23,14 @@ interface Loss {
 
 /** What one kill cost. */
 interface Kill extends Record<"api" | Use, Loss> {
-    /** When no Service led to the machine any more; 0 for one that is no node. */
+    /** When no Service led to the node any more, or after the death of another machine the address of the API answered. */
     readonly knownSeconds: number;
     /** When the last call in the cluster failed. */
     readonly missedSeconds: number;
 }
 
 describe("a machine that dies", () => {
-    const rows = [`Dies | Kills | ${columns.join(" | ")} | Kubernetes knows after | Calls fail beyond that`];
+    const rows = [`Dies | Kills | ${columns.join(" | ")} | Noticed after | Calls fail beyond that`];
     const stacked = localCluster("e2e-dead", 216, { controlPlaneNodes: 3, workerNodes: 2, localLoadBalancers: 2 });
     const external = localCluster("e2e-dead-etcd", 217, { etcd: "external", controlPlaneNodes: 1, workerNodes: 2 });
 
@@ -76,6 +76,7 @@ describe("a machine that dies", () => {
                 it(`is missed by nobody once Kubernetes knows, ${kill + 1} of ${kills}`, async () => {
                     const cost = await costOfKill(cluster, await choose(kill));
                     all.push(cost);
+                    console.log(`      ${rowOf([cost])}`);
 
                     assert.ok(cost.api.gapSeconds < longestGapSeconds, rowOf([cost]));
                     assert.equal(cost.dns.failed, 0);
@@ -94,7 +95,7 @@ async function costOfKill(cluster: LocalCluster, machine: string): Promise<Kill>
     await pause(2000);
     await run("docker", ["kill", cluster.container(machine)]);
     const killed = now();
-    const known = nodes.includes(machine) ? await workload.leaves(machine) : killed;
+    const known = await (nodes.includes(machine) ? workload.leaves(machine) : addressIsTaken(cluster).then(now));
     // Longer than all limits; a client of etcd takes longest to give a member up.
     await pause(machine.startsWith("etcd") ? 45_000 : 8000);
     const { reads, writes } = await traffic.stop();
