@@ -44,11 +44,8 @@ is_node() {
 }
 
 prepare_kernel() {
-  write_file /etc/modules-load.d/kubernetes.conf 0644 $'overlay\nbr_netfilter' || true
-  local module
-  for module in overlay br_netfilter; do
-    modprobe --quiet "$module" || true
-  done
+  write_file /etc/modules-load.d/kubernetes.conf 0644 $'overlay\nbr_netfilter\nnf_conntrack' || true
+  modprobe --quiet --all overlay br_netfilter nf_conntrack || true
   [[ -e /proc/sys/net/bridge/bridge-nf-call-iptables ]] ||
     fail "the kernel has no br_netfilter" "the module is neither built in nor loadable" "install the kernel's modules package"
   grep --quiet overlay /proc/filesystems ||
@@ -71,11 +68,14 @@ order_shutdown_delays() {
   write_file /etc/systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf 0644 "# 50-pulumi-kubeadm.conf" || true
 }
 
+# An attempt to connect to a Service keeps its pod for syn_sent, 120 s by default, also when Kubernetes has found that pod dead.
+# So does each later one from the same port.
 kernel_settings() {
   cat <<'SETTINGS'
 net.bridge.bridge-nf-call-iptables = 1
 net.bridge.bridge-nf-call-ip6tables = 1
 net.ipv4.ip_forward = 1
+net.netfilter.nf_conntrack_tcp_timeout_syn_sent = 5
 fs.inotify.max_user_watches = 1048576
 fs.inotify.max_user_instances = 8192
 vm.overcommit_memory = 1

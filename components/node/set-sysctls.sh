@@ -4,7 +4,7 @@
 
 # Read after all others, the system's own 99-sysctl.conf included. Above each parameter it has the value from before.
 readonly settings=/etc/sysctl.d/99-zz-pulumi-kubeadm.conf
-# Without the module the kernel has no net.netfilter.nf_conntrack_*, and kube-proxy loads it later than a boot reads settings.
+# Of releases in which prepare.sh did not load the module.
 readonly modules=/etc/modules-load.d/pulumi-kubeadm-conntrack.conf
 
 main() {
@@ -18,7 +18,6 @@ main() {
     return
   fi
   phase "setting kernel parameters"
-  load_conntrack
   set_parameters
   forget_others
   write_file "$settings" 0644 "$(described)" || true
@@ -30,15 +29,6 @@ read_former() {
   while IFS= read -r line; do
     [[ $line != "# "*=* ]] || { line=${line#"# "} && former[${line%%=*}]=${line#*=}; }
   done <"$settings"
-}
-
-load_conntrack() {
-  if [[ " ${PARAMETERS[*]}" == *" net.netfilter."* ]]; then
-    write_file "$modules" 0644 nf_conntrack || true
-    modprobe --quiet nf_conntrack || true
-  else
-    rm --force "$modules"
-  fi
 }
 
 # A parameter that is refused leaves the machine as it was.

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
 import { parse } from "yaml";
 import { corednsPatch } from "../../../components/addons/coredns";
+import { kubeProxyPatch } from "../../../components/addons/kubeProxy";
 import { nodeDnsPatch } from "../../../components/addons/nodeDns";
 import { Cluster } from "../../../components/cluster/cluster";
 import type { ClusterArgs } from "../../../components/cluster/clusterArgs";
@@ -583,6 +584,7 @@ describe("the description of a node", () => {
 
         assert.deepEqual((await engine.resource("control-plane-1")).inputs.patches, {
             ...corednsPatch(patches, false),
+            ...kubeProxyPatch({ kubernetesVersion: "1.37.1", kubeProxyMode: "auto" }),
             ...servingPatch,
             ...patches,
         });

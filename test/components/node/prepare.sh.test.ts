@@ -87,9 +87,14 @@ describe("prepare.sh", () => {
         });
 
         it("gives the kernel what Kubernetes needs, also after a restart", () => {
-            assert.equal(prepared.read("/etc/modules-load.d/kubernetes.conf"), "overlay\nbr_netfilter\n");
+            assert.equal(prepared.read("/etc/modules-load.d/kubernetes.conf"), "overlay\nbr_netfilter\nnf_conntrack\n");
+            assert.deepEqual(prepared.calls("modprobe"), ["modprobe --quiet --all overlay br_netfilter nf_conntrack"]);
             assert.match(prepared.read("/etc/sysctl.d/90-kubernetes.conf"), /^net\.ipv4\.ip_forward = 1$/m);
             assert.deepEqual(prepared.calls("sysctl").length, 1);
+        });
+
+        it("has the kernel soon forget to which pod a connection went that had no answer", () => {
+            assert.match(prepared.read("/etc/sysctl.d/90-kubernetes.conf"), /_tcp_timeout_syn_sent = 5$/m);
         });
 
         it("turns swap off, also after a restart", () => {

@@ -59,6 +59,7 @@ describe("set-sysctls.sh", () => {
         const before = node.files();
         node.write("/proc/sys/net/netfilter/nf_conntrack_acct", "0\n");
         set("vm.max_map_count=262144", "net.netfilter.nf_conntrack_acct=1");
+        node.write(conntrack, "nf_conntrack\n");
 
         for (const run of [remove(), remove()]) {
             assert.deepEqual([run.status, run.stderr], [0, ""]);
@@ -67,17 +68,6 @@ describe("set-sysctls.sh", () => {
         assert.equal(node.read("/proc/sys/net/netfilter/nf_conntrack_acct"), "0\n");
         node.remove("/proc/sys/net/netfilter");
         assert.deepEqual(withoutLocks(node), before);
-    });
-
-    it("loads the module of net.netfilter now and at every boot, for as long as a parameter is its", () => {
-        node.write("/proc/sys/net/netfilter/nf_conntrack_acct", "0\n");
-
-        set("net.netfilter.nf_conntrack_acct=1");
-        assert.equal(node.read(conntrack), "nf_conntrack\n");
-        assert.deepEqual(node.calls("modprobe"), ["modprobe --quiet nf_conntrack"]);
-
-        set("vm.max_map_count=262144");
-        assert.equal(node.exists(conntrack), false);
     });
 
     it("finds the parameter of an interface with a dot in its name", () => {

@@ -28,14 +28,14 @@ describe("sysctls", () => {
         assert.deepEqual(problemsOf({ sysctls, kubeProxyMode: "none", cni: "none" }), []);
     });
 
-    it("refuse to undo anything that prepare.sh sets; a new line there needs one in config/rules/sysctls.ts", () => {
+    it("refuse to undo what prepare.sh sets, but for one time limit; a new line there needs one in config/rules/sysctls.ts", () => {
         const [, settings = ""] = /<<'SETTINGS'\n(.*?)\nSETTINGS\n/s.exec(scriptText("prepare.sh")) ?? [];
         const names = settings.split("\n").map((line) => line.replace(/ = .*/, ""));
 
         assert.ok(names.length > 5);
         assert.deepEqual(
             names.filter((name) => problemsOf({ sysctls: { [name]: 0 } }).length === 0),
-            [],
+            ["net.netfilter.nf_conntrack_tcp_timeout_syn_sent"],
         );
     });
 
