@@ -131,9 +131,10 @@ export class LocalCluster {
         return this.kubectl(["get", "daemonsets", "--namespace", "kube-flannel", "--output", path]);
     }
 
-    /** `npm run status`; it gives another exit code than 0 unless all is well. */
+    /** `npm run status`; it gives another exit code than 0 unless all is well. At the priority of a client. */
     status(...flags: string[]): Promise<Finished> {
-        return this.script("status.sh", ...flags).finished;
+        const options = { environment: this.environment(), folder: project };
+        return new Command(join(project, "scripts", "status.sh"), flags, options).finished;
     }
 
     /** `npm run reboot` or `npm run cis`. */

@@ -80,8 +80,9 @@ export class Workload {
     /** Waits until Kubernetes has taken the pod of a node out of the Service, and gives that time. */
     leaves(node: string): Promise<number> {
         const slices = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices";
+        const api = this.cluster.api.keptAlive();
         return waitFor(`the Service to leave ${node}`, 120, async () => {
-            const text = await this.cluster.api.get(`${slices}?labelSelector=kubernetes.io/service-name=${name}`);
+            const text = await api.get(`${slices}?labelSelector=kubernetes.io/service-name=${name}`);
             const { items } = JSON.parse(text) as {
                 items: { endpoints: { nodeName: string; conditions: { ready: boolean } }[] }[];
             };

@@ -122,11 +122,11 @@ async function costOfKill(cluster: LocalCluster, machine: string): Promise<Kill>
 /** Waits for its CoreDNS too: until then its node asks all others, the next dead one among them. */
 async function startAgain(cluster: LocalCluster, machine: string): Promise<void> {
     await run("docker", ["start", cluster.container(machine)]);
+    await cluster.kubectl(["rollout", "status", "--namespace=kube-system", "daemonset/node-dns", "--timeout=300s"]);
     await waitFor("a healthy cluster", 300, async () => {
         await pause(4000);
         return (await statusOf(cluster)).exitCode === 0 ? true : undefined;
     });
-    await cluster.kubectl(["rollout", "status", "--namespace=kube-system", "daemonset/node-dns", "--timeout=120s"]);
 }
 
 /** Failed of all calls, and the worst of each time. */
