@@ -19,7 +19,7 @@ export const certificates = "/etc/kubernetes/pki";
 export const state = "/etc/kubernetes/pulumi-kubeadm";
 /**
  * What kubeadm would write on this machine, and what the cluster holds: `mark`, `kube-proxy` and the `generation` of its pods,
- * `version`, the `members` of etcd, and how many control planes are `declared`.
+ * `version`, the `preference` of its DNS, the `members` of etcd, and how many control planes are `declared`.
  */
 export const wanted = "/opt/wanted";
 export const cluster = "/opt/cluster";
@@ -224,7 +224,7 @@ function commands(node: FakeNode): Record<string, StubBody> {
             "config images pull": `! cat '${path(refusal)}' 2>/dev/null || exit 1`,
             "certs renew all": `cp -r '${path(wanted)}/renewed/.' '${path("/etc/kubernetes")}'`,
             "phase kubelet-config": `cp '${path(wanted)}/kubelet.yaml' '${path("/var/lib/kubelet/config.yaml")}'`,
-            "phase addon all": `cp '${path(wanted)}'/{kube-proxy,generation} '${path(cluster)}'`,
+            "phase addon kube-proxy": `cp '${path(wanted)}'/{kube-proxy,generation} '${path(cluster)}'`,
         },
         ctr: {
             "images list": `cat '${path(images)}'`,
@@ -253,6 +253,7 @@ function commands(node: FakeNode): Record<string, StubBody> {
             *'described}') cat '${path(cluster)}/mark' ;;
             *'annotate --overwrite configmap'*) echo "\${line##*=}" >'${path(cluster)}/mark' ;;
             *'config\\.conf}') cat '${path(cluster)}/kube-proxy' ;;
+            *'trafficDistribution}') cat '${path(cluster)}/preference' 2>/dev/null || true ;;
             *'generation}') cat '${path(cluster)}/generation' ;;
             esac`,
         openssl,

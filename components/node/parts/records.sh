@@ -67,8 +67,8 @@ all_have_the_version() {
 # kube-proxy reads its configuration at its start only. Pods that are described anew start anyway.
 settle_addons() {
   local before pods waits=no
+  settle_coredns
   if [[ $KUBE_PROXY_MODE == none ]]; then
-    run_kubeadm init phase addon coredns || explain_kubeadm
     kubectl --namespace kube-system delete daemonset,configmap kube-proxy --ignore-not-found >/dev/null
     return
   fi
@@ -76,11 +76,21 @@ settle_addons() {
   touch "$kube_proxy_mark"
   before=$(kube_proxy_config)
   pods=$(kube_proxy_generation)
-  run_kubeadm init phase addon all || explain_kubeadm
+  run_kubeadm init phase addon kube-proxy || explain_kubeadm
   if [[ $waits == yes || ($(kube_proxy_config) != "$before" && $(kube_proxy_generation) == "$pods") ]]; then
     kubectl --namespace kube-system rollout restart daemonset/kube-proxy >/dev/null
   fi
   rm --force "$kube_proxy_mark"
+}
+
+# kubeadm writes the Service without its preference for a node's own CoreDNS. It is back before kube-proxy restarts, whose rules
+# would meanwhile lead to pods that a rollout ends.
+settle_coredns() {
+  local preference
+  preference=$(kubectl --namespace kube-system get service kube-dns --ignore-not-found --output jsonpath='{.spec.trafficDistribution}')
+  run_kubeadm init phase addon coredns || explain_kubeadm
+  [[ -z $preference ]] ||
+    kubectl --namespace kube-system patch service kube-dns --patch "{\"spec\": {\"trafficDistribution\": \"$preference\"}}" >/dev/null
 }
 
 kube_proxy_config() {

@@ -22,7 +22,11 @@ const staticPods = nothing(
     "certificates_end",
 );
 const upload = "init phase upload-config all";
-const addons = ["init phase bootstrap-token --skip-token-print", "init phase addon all"];
+const addons = [
+    "init phase bootstrap-token --skip-token-print",
+    "init phase addon coredns",
+    "init phase addon kube-proxy",
+];
 const changed = { CONFIG: "kind: InitConfiguration\n---\nkind: ClusterConfiguration\nclusterName: other" };
 
 describe("what a cluster records of its configuration", () => {
@@ -75,6 +79,22 @@ describe("what a cluster records of its configuration", () => {
             assert.deepEqual(recordsAfter({ [`${target}.yaml`]: "spec: { minReadySeconds: 2 }" }), [upload, ...addons]);
             assert.deepEqual(recordsAfter({ [`${target}.yaml`]: "spec: { minReadySeconds: 2 }" }), []);
         });
+    });
+
+    it("keeps lookups on their node while kube-proxy restarts, where they were so before", () => {
+        const steps = (): string[] =>
+            node.calls().flatMap((line) => /addon [a-z-]+|patch service kube-dns .*/.exec(line) ?? []);
+        recordsAfter({ "corednsdeployment.yaml": "spec: { minReadySeconds: 1 }" });
+        assert.deepEqual(steps(), ["addon coredns", "addon kube-proxy"]);
+
+        node.write(`${cluster}/preference`, "PreferSameNode");
+        recordsAfter({});
+
+        assert.deepEqual(steps().slice(2), [
+            "addon coredns",
+            'patch service kube-dns --patch {"spec": {"trafficDistribution": "PreferSameNode"}}',
+            "addon kube-proxy",
+        ]);
     });
 
     it("is without a patch when that is taken away", () => {

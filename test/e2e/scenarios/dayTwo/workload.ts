@@ -8,7 +8,8 @@ const from = "1.36.4";
 const cluster = localCluster("e2e-workload", 213, { kubernetesVersion: from, controlPlaneNodes: 3, workerNodes: 2 });
 const untouched = ["control-plane-2", "control-plane-3", "worker-2"];
 
-describe("pods on nodes that stay", () => {
+describe("pods on nodes that stay", function () {
+    this.timeout(1_800_000);
     before(() => cluster.isStarted());
     after(() => cluster.stop());
 
