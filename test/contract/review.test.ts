@@ -251,6 +251,7 @@ patches of control-plane-1 to control-plane-3
                - pod-template-hash
 +corednsdeployment.yaml: "spec: { replicas: 3 }"
  kubeletconfiguration#own+merge.json: '{"tlsCertFile":"/etc/kubernetes/pki/kubelet.crt","tlsPrivateKeyFile":"/etc/kubernetes/pki/kubelet.key"}'
+ kubeproxydaemonset#cpu+strategic.yaml: |
 `,
     },
     {
