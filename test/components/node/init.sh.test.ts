@@ -50,6 +50,15 @@ describe("init.sh", () => {
         assert.equal(node.mode("/etc/kubernetes/pulumi-kubeadm/member"), "600");
     });
 
+    it("keeps kubeadm off the machine's proxy for what is in the cluster", () => {
+        const proxy = "export https_proxy=http://proxy.example:3128 no_proxy=localhost NO_PROXY=";
+        node.stub("kubeadm", "[[ $no_proxy == localhost,api.example.com ]]");
+
+        const run = node.run({ render: (given) => `${proxy}\n${init.render(given)}` }, values);
+
+        assert.deepEqual([run.status, run.stderr], [0, ""]);
+    });
+
     it("marks the node with the identity of its machine", () => {
         node.run(init, values);
 
