@@ -38,7 +38,7 @@ main() {
   ((${#work[@]} == 0)) || say "All software is here. Pulumi makes the cluster now, which takes about 2 min:"
   # A broken rule ends an update where it is found, so it has to be found in a preview.
   if [[ -z $reviewed ]] && has_policies; then preview=(); fi
-  on_stack up --yes "${preview[@]}" --suppress-outputs "${flags[@]}"
+  on_stack up --yes "${preview[@]}" --suppress-outputs --suppress-progress "${flags[@]}"
   show_page "$(write_files)"
 }
 
@@ -82,8 +82,8 @@ say_plan() {
   megabytes=$(cost_of 1 "$@")
   disk=$(cost_of 2 "$@")
   minutes=$((($(cost_of 0 "$@" cluster) + 59) / 60))
-  say "This is the first start with this software: it downloads about $(in_gigabytes "$megabytes"), keeps about $(in_gigabytes "$disk") in $CACHE" \
-    "and takes about $minutes min. Interrupted, it goes on from where it was; later starts take about a minute."
+  say "This is the first start with this software: it downloads about $(in_gigabytes "$megabytes"), needs up to $(in_gigabytes "$disk") of disk" \
+    "and takes about $minutes min. Interrupted, it goes on from where it was. Later starts find the software in $CACHE."
 }
 
 in_gigabytes() {

@@ -67,7 +67,10 @@ describe("the rules of a stack", () => {
 
         assert.equal(run("scripts/start.sh").status, 0);
 
-        assert.match(calls("up")[0] ?? "", /^ --yes --skip-preview --suppress-outputs --stack dev --skip-plugin/);
+        assert.match(
+            calls("up")[0] ?? "",
+            /^ --yes --skip-preview --suppress-outputs --suppress-progress --stack dev --skip-plugin/,
+        );
     });
 
     function run(program: string) {
