@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { type Call, sumOf } from "./calls";
+import { type Call, firstFailures, sumOf } from "./calls";
 
 const answered = (at: number): Call => ({ at, isAnswered: true });
 const failed = (at: number): Call => ({ at, isAnswered: false });
@@ -35,5 +35,20 @@ describe("sumOf", () => {
         it(`says how many failed, and the longest time without an answer of any caller, when ${title}`, () => {
             assert.deepEqual(sumOf(callers), expected);
         });
+    });
+});
+
+describe("firstFailures", () => {
+    it("names the earliest three of all callers, with their times of day", () => {
+        const callers = new Map([
+            ["worker-1", [answered(100), failed(1400), failed(62_000), failed(63_000)]],
+            ["worker-2", [failed(2500), answered(2700)]],
+        ]);
+
+        assert.deepEqual(firstFailures(callers, Date.parse("2026-01-01T10:00:00Z")), [
+            "worker-1 at 10:00:01.4",
+            "worker-2 at 10:00:02.5",
+            "worker-1 at 10:01:02.0",
+        ]);
     });
 });

@@ -1,5 +1,7 @@
 import { lengthOf, type Span } from "./spans";
 
+const namedFailures = 3;
+
 /** One call: when it ended, in milliseconds since some time that is the same for all calls of a caller, and whether it was answered. */
 export interface Call {
     readonly at: number;
@@ -33,4 +35,13 @@ export function sumOf(callers: readonly (readonly Call[])[]): Calls {
             to: 0,
         }),
     };
+}
+
+/** The first failures of callers, by name and time of day, to be held against events. `began` is the date from which calls count. */
+export function firstFailures(callers: ReadonlyMap<string, readonly Call[]>, began: number): string[] {
+    return [...callers]
+        .flatMap(([caller, calls]) => calls.filter(({ isAnswered }) => !isAnswered).map(({ at }) => ({ caller, at })))
+        .sort((a, b) => a.at - b.at)
+        .slice(0, namedFailures)
+        .map(({ caller, at }) => `${caller} at ${new Date(began + at).toISOString().slice(11, 21)}`);
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { get } from "node:http";
 import { uptime } from "node:os";
-import { type Call, type Calls, sumOf } from "../../support/calls";
+import { type Call, type Calls, firstFailures, sumOf } from "../../support/calls";
 import { lengthOf } from "../../support/spans";
 import type { LocalCluster } from "./cluster";
 import { pause, waitFor } from "./command";
@@ -10,6 +10,10 @@ import { pause, waitFor } from "./command";
 export const uses = ["dns", "service", "nodePort"] as const;
 
 export type Use = (typeof uses)[number];
+
+interface Report extends Calls {
+    readonly firstFailures: readonly string[];
+}
 
 const name = "workload";
 const port = 8080;
@@ -92,19 +96,20 @@ export class Workload {
     }
 
     /** What became of the calls from these nodes since it was started, and of those from outside. Its pods stay. */
-    async stop(nodes: readonly string[]): Promise<Record<Use, Calls>> {
+    async stop(nodes: readonly string[]): Promise<Record<Use, Report>> {
         clearInterval(this.timer);
-        const callers = { dns: [] as Call[][], service: [] as Call[][] };
+        const callers = { dns: new Map<string, Call[]>(), service: new Map<string, Call[]>() };
         for (const node of nodes) {
             const lines = (await this.linesOf(node)).split("\n");
             for (const use of ["dns", "service"] as const) {
-                callers[use].push(callsOf(lines, use).filter(({ at }) => at >= this.since));
+                const calls = callsOf(lines, use).filter(({ at }) => at >= this.since);
+                callers[use].set(node, calls);
             }
         }
         return {
-            dns: sumOf(callers.dns),
-            service: sumOf(callers.service),
-            nodePort: sumOf([await Promise.all(this.fromOutside)]),
+            dns: reportOf(callers.dns),
+            service: reportOf(callers.service),
+            nodePort: reportOf(new Map([["outside", await Promise.all(this.fromOutside)]])),
         };
     }
 
@@ -128,11 +133,14 @@ export async function underWorkload(
     for (const use of uses) {
         const { all, failed, longestGap } = calls[use];
         assert.ok(all > 0, `no call of the kind ${use} was made`);
-        console.log(
-            `      ${use}: ${failed} of ${all} failed, longest gap ${(lengthOf(longestGap) / 1000).toFixed(1)} s`,
-        );
+        const sum = `${failed} of ${all} failed, longest gap ${(lengthOf(longestGap) / 1000).toFixed(1)} s`;
+        console.log(`      ${use}: ${[sum, ...calls[use].firstFailures].join("; ")}`);
     }
     return uses.reduce((sum, use) => sum + calls[use].failed, 0);
+}
+
+function reportOf(callers: ReadonlyMap<string, readonly Call[]>): Report {
+    return { ...sumOf([...callers.values()]), firstFailures: firstFailures(callers, Date.now() - now()) };
 }
 
 function callsOf(lines: readonly string[], use: Use): Call[] {
