@@ -19,38 +19,40 @@ main() {
 
 # Labels and taints that an earlier run set and this one does not name are taken away; those of others stay.
 settle_node() {
-  local patch
-  wait_for 60 "the Node object" node_exists ||
+  local machine labels taints present
+  wait_for 60 "the Node object" node_records ||
     fail "there is no Node named $NODE" "its kubelet never registered" "look at journalctl -u kubelet on the machine"
-  kubectl annotate --overwrite node "$NODE" "pulumi-kubeadm/machine=$IDENTITY" >/dev/null
-  patch=$(printf '%s\n' "${LABELS[@]}")
-  change_set label "$patch"
-  patch=$(printf '%s\n' "${TAINTS[@]}")
-  change_set taint "$patch"
+  # Among its last words may be warnings.
+  IFS='|' read -r _ labels taints present machine < <(grep "^$NODE|" <<<"$LAST_SEEN")
+  [[ $machine == "$IDENTITY" ]] || kubectl annotate --overwrite node "$NODE" "pulumi-kubeadm/machine=$IDENTITY" >/dev/null
+  change_set label "$(printf '%s\n' "${LABELS[@]}")" "$labels"
+  change_set taint "$(printf '%s\n' "${TAINTS[@]}")" "$taints" "$present"
 }
 
-node_exists() {
-  [[ -n $(node_field '{.metadata.name}') ]]
+# Its name, the labels and taints of the last run, the taints that it has, and its machine.
+node_records() {
+  local records of=.metadata.annotations.pulumi-kubeadm
+  records=$(node_field "{.metadata.name}|{$of/labels}|{$of/taints}|{range .spec.taints[*]}{.key}:{.effect} {end}|{$of/machine}") &&
+    [[ -n $records ]] && echo "$records"
 }
 
-# change_set label|taint LINES: applies the lines, removes those of the last run that are gone, and remembers these. kubectl
-# refuses to remove a taint that the node does not have.
+# change_set label|taint LINES RECORD [TAINTS]: applies the lines, removes those of the last run's record that are gone, and
+# remembers these. kubectl refuses to remove a taint that the node does not have.
 change_set() {
-  local kind=$1 wanted=$2 record="pulumi-kubeadm/${1}s" before present line arguments=()
-  present=$(node_field '{range .spec.taints[*]}{.key}:{.effect}{"\n"}{end}')
-  before=$(node_field "{.metadata.annotations.pulumi-kubeadm/${kind}s}")
+  local kind=$1 wanted=$2 before=$3 present=${4:-} line arguments=()
   while read -r line; do
     [[ -z $line ]] || arguments+=("$line")
   done <<<"$wanted"
   for line in $before; do
     line=$(identifier "$kind" "$line")
     if ! grep --quiet --fixed-strings --line-regexp "$line" < <(identifiers "$kind" "$wanted") &&
-      [[ $kind == label || $'\n'$present$'\n' == *$'\n'"$line"$'\n'* ]]; then
+      [[ $kind == label || " $present " == *" $line "* ]]; then
       arguments+=("$line-")
     fi
   done
   ((${#arguments[@]} == 0)) || kubectl "$kind" --overwrite node "$NODE" "${arguments[@]}" >/dev/null
-  kubectl annotate --overwrite node "$NODE" "$record=$(tr '\n' ' ' <<<"$wanted" | sed 's/ *$//')" >/dev/null
+  [[ $before == "${wanted//$'\n'/ }" ]] ||
+    kubectl annotate --overwrite node "$NODE" "pulumi-kubeadm/${kind}s=${wanted//$'\n'/ }" >/dev/null
 }
 
 identifiers() {

@@ -14,10 +14,7 @@ const values = {
     KUBERNETES_VERSION: "1.37.1",
     CONTAINERD_VERSION: "2.3.7",
 };
-const name = "jsonpath={.metadata.name}";
-const labelsBefore = "jsonpath={.metadata.annotations.pulumi-kubeadm/labels}";
-const taintsBefore = "jsonpath={.metadata.annotations.pulumi-kubeadm/taints}";
-const taintsPresent = 'jsonpath={range .spec.taints[*]}{.key}:{.effect}{"\\n"}{end}';
+const records = "jsonpath={.metadata.name}|";
 const versions = "jsonpath={.status.nodeInfo.kubeletVersion} {.status.nodeInfo.containerRuntimeVersion}";
 const drained = "jsonpath={.metadata.annotations.pulumi-kubeadm/drained}";
 const ready = 'type=="Ready"';
@@ -54,11 +51,13 @@ describe("membership.sh", () => {
     });
 
     it("removes labels and taints of an earlier run that are no longer described", () => {
-        cluster({
-            [labelsBefore]: "echo 'disk=hdd rack=7'",
-            [taintsBefore]: "echo 'dedicated=db:NoSchedule spot:NoExecute'",
-            [taintsPresent]: "printf '%s\\n' dedicated:NoSchedule other:NoSchedule spot:NoExecute",
-        });
+        cluster(
+            nodeWith({
+                labels: "disk=hdd rack=7",
+                taints: "dedicated=db:NoSchedule spot:NoExecute",
+                present: "dedicated:NoSchedule other:NoSchedule spot:NoExecute",
+            }),
+        );
 
         node.run(membership, values);
 
@@ -72,11 +71,7 @@ describe("membership.sh", () => {
     });
 
     it("removes all that it set when nothing is described", () => {
-        cluster({
-            [labelsBefore]: "echo 'rack=7'",
-            [taintsBefore]: "echo spot:NoExecute",
-            [taintsPresent]: "echo spot:NoExecute",
-        });
+        cluster(nodeWith({ labels: "rack=7", taints: "spot:NoExecute", present: "spot:NoExecute" }));
 
         node.run(membership, { ...values, LABELS: [], TAINTS: [] });
 
@@ -89,10 +84,7 @@ describe("membership.sh", () => {
     });
 
     it("does not remove taints that are gone already", () => {
-        cluster({
-            [taintsBefore]: "echo 'spot:NoExecute rack:NoSchedule'",
-            [taintsPresent]: "echo rack:NoSchedule",
-        });
+        cluster(nodeWith({ taints: "spot:NoExecute rack:NoSchedule", present: "rack:NoSchedule" }));
 
         node.run(membership, { ...values, LABELS: [], TAINTS: [] });
 
@@ -100,6 +92,25 @@ describe("membership.sh", () => {
             changes().filter((line) => /^(label|taint)/.test(line)),
             ["taint --overwrite node worker-1 rack:NoSchedule-"],
         );
+    });
+
+    it("sets labels and taints again that somebody may have removed, and no record that is there", () => {
+        cluster(nodeWith({ labels: "disk=ssd zone=", taints: "dedicated=db:NoExecute", machine: "container-1" }));
+
+        node.run(membership, values);
+
+        assert.deepEqual(changes().slice(0, -1), [
+            "label --overwrite node worker-1 disk=ssd zone=",
+            "taint --overwrite node worker-1 dedicated=db:NoExecute",
+        ]);
+    });
+
+    it("does not take a warning for a record", () => {
+        cluster({ [records]: "echo 'Warning: a|b=c' >&2; printf 'worker-1|rack=7|||container-1'" });
+
+        node.run(membership, { ...values, LABELS: [], TAINTS: [] });
+
+        assert.equal(changes()[0], "label --overwrite node worker-1 rack-");
     });
 
     it("leaves labels and taints of others alone", () => {
@@ -203,7 +214,7 @@ describe("membership.sh", () => {
     });
 
     it("says that the kubelet never registered", () => {
-        cluster({ [name]: "" });
+        cluster({ [records]: "" });
 
         const run = node.run(membership, values);
 
@@ -223,11 +234,16 @@ describe("membership.sh", () => {
     /** A cluster with this Node, Ready unless said otherwise. */
     function cluster(answers: Record<string, string> = {}): void {
         node.stub("kubectl", {
+            ...nodeWith({}),
             ...answers,
-            [name]: answers[name] ?? "echo worker-1",
             [ready]: answers[ready] ?? "echo True",
             [versions]: answers[versions] ?? "printf 'v1.37.1 containerd://2.3.7'",
         });
+    }
+
+    /** The answer about a Node: what the last run has recorded, and the taints that are present. */
+    function nodeWith({ labels = "", taints = "", present = "", machine = "" }): Record<string, string> {
+        return { [records]: `printf 'worker-1|${labels}|${taints}|${present} |${machine}'` };
     }
 
     function changes(): string[] {
