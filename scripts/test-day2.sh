@@ -12,7 +12,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/prepare.sh"
 source "$scripts/scenarios.sh"
 
 readonly folder=test/e2e/scenarios/dayTwo
-readonly all=(replace replaceMore workerPools endedToken hosts hostsEtcd hostsVirtualAddress reconfigure review renewal hardening reboot withoutNodes status scale fiveControlPlanes firstFormat registryCa closedNetwork killedEngine lostMachine deadMachine workload twoLoadBalancers withoutRoutes restore upgrade externalEtcd scaleEtcd lostMembers restoreEtcd s3 userData testAws ownNetwork app ownProgram newProject cloudInit online years)
+readonly all=(replace replaceMore workerPools endedToken hosts hostsEtcd hostsVirtualAddress reconfigure review renewal hardening reboot withoutNodes status scale fiveControlPlanes firstFormat registryCa closedNetwork killedEngine lostMachine deadMachine workload twoLoadBalancers withoutRoutes restore upgrade externalEtcd scaleEtcd lostMembers restoreEtcd s3 userData testAws ownNetwork app ownProgram newProject cloudInit virtualMachine online years)
 
 main() {
   local argument flags=() scenarios=() versions

@@ -21,13 +21,14 @@ export interface VirtualMachineSpec {
 
 /**
  * Emulation works on every computer, and is ten times slower. A newer processor takes longer to emulate.
- * The clock of a busy machine counts instructions, 2 ns each, and so falls behind. By the real one containerd misses its fixed
- * limit of 10 s to delete a container that has ended, each time anew, and the pod never starts.
+ * The clock of a busy machine counts instructions, 2 ns for one of each processor, and so falls behind. By the real one containerd
+ * misses its fixed limit of 10 s to delete a container that has ended, each time anew, and the pod never starts.
  */
-const processor =
-    process.env["E2E_KVM"] === undefined
-        ? ["-accel", "tcg", "-cpu", "Nehalem", "-icount", "shift=1"]
+function processor(cpus: number): string[] {
+    return process.env["E2E_KVM"] === undefined
+        ? ["-accel", "tcg", "-cpu", "Nehalem", "-icount", `shift=${cpus === 1 ? 1 : 0}`]
         : ["-accel", "kvm", "-cpu", "host"];
+}
 
 const preloadImages = `mountpoint --quiet /opt/mirror || mount /opt/mirror
 [ -e /var/lib/containerd ] || /opt/mirror/preload-images.sh /opt/mirror/containerd /var/lib/containerd
@@ -63,7 +64,7 @@ export class VirtualMachine {
     /** Ends when its sshd answers. */
     async powerOn(): Promise<void> {
         const flags = [
-            ...processor,
+            ...processor(this.spec.cpus),
             ...[
                 "-smp",
                 String(this.spec.cpus),
@@ -98,6 +99,11 @@ export class VirtualMachine {
         await this.run("systemd-run --on-active 1 systemctl poweroff");
         await this.qemu?.succeeds();
         this.qemu = undefined;
+    }
+
+    /** What a time server would do. */
+    async setClock(): Promise<void> {
+        await this.run(`date --set @${Math.ceil(Date.now() / 1000)}`);
     }
 
     /** Runs a script as root. */

@@ -14,6 +14,21 @@ export const lightLoad = {
     },
 };
 
+/** An emulated API server may keep a leader waiting for longer than its lease. */
+const patientLeader = {
+    "leader-elect-lease-duration": "60s",
+    "leader-elect-renew-deadline": "50s",
+    "leader-elect-retry-period": "10s",
+};
+
+/** Leaves out what an emulated control plane has no time for. */
+export const lightControlPlane = {
+    metricsServer: "none",
+    networkPolicies: "none",
+    controllerManagerExtraArgs: patientLeader,
+    schedulerExtraArgs: patientLeader,
+};
+
 /** Arguments of kubectl. flannel runs iptables for each of its rules every 5 s, which keeps an emulated processor busy. */
 export const calmFlannel = [
     ...["set", "env", "--namespace", "kube-flannel", "daemonset/kube-flannel-ds"],
