@@ -81,6 +81,7 @@ const settleWorker = new Script(
     "images.sh",
     "kubernetes.sh",
     "kubeadm.sh",
+    "kubelet.sh",
     "proxy.sh",
     "drift.sh",
 );

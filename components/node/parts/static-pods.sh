@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Static pods of the control plane: which of them differ from what kubeadm would write, and their change to that.
-: "${state_folder:?}" "${log_file?}"
+: "${state_folder:?}" "${log_file?}" "${kubelet_before:?}"
 
 readonly manifests=/etc/kubernetes/manifests
 readonly described=$state_folder/described
@@ -38,7 +38,7 @@ taken_away=()
 # it, then the others. What does not come up gives way to what ran before. A connection that breaks is no reason to stop in
 # between, and however the script ends, nothing stays away.
 restart_static_pods() {
-  local component
+  local component others=()
   install -d -m 0700 "$replaced"
   trap '' PIPE
   trap give_back EXIT
@@ -51,19 +51,36 @@ restart_static_pods() {
   if [[ " $* " == *" etcd "* ]]; then
     take_away etcd
     has_ended etcd
-    start etcd
   fi
+  [[ " $* " != *" kube-apiserver "* ]] || exchange_kubelet
+  [[ " $* " != *" etcd "* ]] || start etcd
   [[ " $* " != *" kube-apiserver "* ]] || start kube-apiserver
   for component in kube-controller-manager kube-scheduler; do
-    [[ " $* " != *" $component "* ]] || start "$component"
+    [[ " $* " != *" $component "* ]] || others+=("$component")
   done
+  start "${others[@]}"
   trap - EXIT PIPE
   rm --recursive --force "$replaced"
 }
 
-# What this run has taken away and not seen healthy since runs as before.
+# A kubelet of another minor gives static pods other UIDs: it would end them all at once, with no time for the load balancer, and
+# start them again. So it comes while they are away. One that does not run without its new configuration comes with that, later.
+exchange_kubelet() {
+  ! has_program kubelet || return 0
+  keep_kubelet
+  [[ -e $kubelet_before/program ]] || return 0
+  phase "exchanging the kubelet"
+  install_programs kubelet
+  systemctl restart kubelet
+  wait_for 20 "the new kubelet to be healthy" kubelet_stays || restart_kubelet_before
+}
+
+# What this run has taken away and not seen healthy since runs as before. No kubelet may be newer than its API server.
 give_back() {
   local component
+  if [[ -e $replaced/kube-apiserver.yaml && -e $kubelet_before/program ]]; then
+    restart_kubelet_before || true
+  fi
   for component in "${taken_away[@]}"; do
     if [[ -e $replaced/$component.yaml ]]; then
       rm --force "$manifests/$component.yaml"
@@ -116,15 +133,21 @@ take_away() {
   mv "$manifests/$1.yaml" "$replaced/$1.yaml"
 }
 
+# start COMPONENT...: all at once.
 start() {
-  local since
-  phase "starting $1"
+  local since component
   since=$(date +%s)
-  cp "$described/$1.yaml" "$replaced/$1.new"
-  mv "$replaced/$1.new" "$manifests/$1.yaml"
-  wait_for "$start_seconds" "$1 to be healthy" is_healthy_or_ends "$1" "$since" || put_back "$1"
-  ! keeps_ending "$1" "$since" || put_back "$1"
-  rm --force "$replaced/$1.yaml"
+  for component in "$@"; do
+    phase "starting $component"
+    cp "$described/$component.yaml" "$replaced/$component.new"
+    mv "$replaced/$component.new" "$manifests/$component.yaml"
+  done
+  for component in "$@"; do
+    phase_name="starting $component"
+    wait_for "$start_seconds" "$component to be healthy" is_healthy_or_ends "$component" "$since" || put_back "$component"
+    ! keeps_ending "$component" "$since" || put_back "$component"
+    rm --force "$replaced/$component.yaml"
+  done
 }
 
 is_healthy_or_ends() {

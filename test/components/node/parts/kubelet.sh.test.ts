@@ -1,0 +1,95 @@
+import assert from "node:assert/strict";
+import { down, manifest, phases, type RunningNode, runningNode, state, wanted } from "../../../support/runningNode";
+import { nothing } from "../../../support/withFunctions";
+
+const record = "/usr/local/lib/pulumi-kubeadm/kubelet";
+const components = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
+
+describe("the kubelet of a control plane that is upgraded", () => {
+    let node: RunningNode;
+
+    beforeEach(() => {
+        node = runningNode("control-plane", nothing("certificates_end", "settle_records", "record_described_files"));
+        node.write(record, "1.36.4\n");
+        node.write("/usr/local/bin/kubelet", "of 1.36.4", 0o755);
+        components.forEach((component) => {
+            node.kubeadmWrites(component, manifest("new"));
+        });
+    });
+
+    it("comes while the static pods are away, and takes its configuration when they are back", () => {
+        const run = node.settle();
+
+        assert.equal(run.stderr, "");
+        assert.deepEqual(phases(run).slice(5), [
+            "ending etcd",
+            "exchanging the kubelet",
+            ...components.map((component) => `starting ${component}`),
+            "restarting the kubelet",
+        ]);
+        assert.equal(node.read(record), "1.37.1\n");
+        assert.equal(node.exists(`${record}-before`), false);
+        assert.equal(node.exists(`${state}/kubelet-changes`), false);
+    });
+
+    for (const component of ["etcd", "kube-apiserver"] as const) {
+        it(`is the one before, as the API server is, when ${component} does not come up`, () => {
+            node.kubeadmWrites(component, manifest("broken"));
+
+            const run = node.settle();
+
+            assert.match(run.stderr, new RegExp(`while: starting ${component}\n`));
+            assert.equal(node.running()["kube-apiserver"], "old");
+            assert.equal(node.read("/usr/local/bin/kubelet"), "of 1.36.4");
+            assert.equal(node.read(record), "1.36.4\n");
+            assert.equal(node.calls("systemctl restart kubelet").length, 2);
+        });
+    }
+
+    it("stays beside the new API server when the controller manager does not come up", () => {
+        node.kubeadmWrites("kube-controller-manager", manifest("broken"));
+
+        const run = node.settle();
+
+        assert.match(run.stderr, /while: starting kube-controller-manager\n/);
+        assert.deepEqual(Object.values(node.running()), ["new", "new", "old", "old"]);
+        assert.equal(node.read(record), "1.37.1\n");
+    });
+
+    it("comes after the static pods where it does not run with the configuration before", () => {
+        node.write(`${wanted}/kubelet.yaml`, "maxPods: 50\n");
+        const isConfigured = `grep --quiet maxPods '${node.path("/var/lib/kubelet/config.yaml")}'`;
+        node.stub("systemctl", {
+            "is-active --quiet kubepods": "exit 3",
+            "restart kubelet": `if ${isConfigured}; then rm '${node.path(down)}'; fi`,
+        });
+        node.write(down, ":10248/healthz");
+
+        const run = node.settle();
+
+        assert.equal(run.status, 0, run.stderr);
+        assert.deepEqual(Object.values(node.running()), ["new", "new", "new", "new"]);
+        assert.equal(node.read(record), "1.37.1\n");
+        assert.equal(node.calls("systemctl restart kubelet").length, 3);
+    });
+
+    it("goes back with the API server also where a run that was killed has exchanged it", () => {
+        node.write(`${record}-before/program`, "of 1.36.4", 0o755);
+        node.write(`${record}-before/version`, "1.36.4\n");
+        node.write("/usr/local/bin/kubelet", "of 1.37.1", 0o755);
+        node.write(record, "1.37.1\n");
+        node.kubeadmWrites("kube-apiserver", manifest("broken"));
+
+        assert.equal(node.settle().status, 97);
+        assert.equal(node.read("/usr/local/bin/kubelet"), "of 1.36.4");
+    });
+
+    it("is left to the end where nobody knows which one ran before", () => {
+        node.remove(record);
+
+        const run = node.settle();
+
+        assert.ok(!phases(run).includes("exchanging the kubelet"));
+        assert.equal(node.read(record), "1.37.1\n");
+    });
+});
