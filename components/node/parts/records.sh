@@ -42,12 +42,21 @@ record_mark() {
   annotate_config "pulumi-kubeadm/described=$(mark)"
 }
 
+# in_kube_system ARGUMENT...: kubectl, tried again for a minute. Its connection may break after an API server has restarted.
+in_kube_system() {
+  local limit=$((SECONDS + 60))
+  until kubectl --namespace kube-system "$@"; do
+    ((SECONDS < limit)) || return 1
+    sleep 1
+  done
+}
+
 annotate_config() {
-  kubectl --namespace kube-system annotate --overwrite configmap kubeadm-config "$1" >/dev/null
+  in_kube_system annotate --overwrite configmap kubeadm-config "$1" >/dev/null
 }
 
 recorded_mark() {
-  kubectl --namespace kube-system get configmap kubeadm-config --output jsonpath='{.metadata.annotations.pulumi-kubeadm/described}'
+  in_kube_system get configmap kubeadm-config --output jsonpath='{.metadata.annotations.pulumi-kubeadm/described}'
 }
 
 # The last one of them brings the addons. So one that does not answer must not be taken for one that comes later.
@@ -69,7 +78,7 @@ settle_addons() {
   local before pods waits=no
   settle_coredns
   if [[ $KUBE_PROXY_MODE == none ]]; then
-    kubectl --namespace kube-system delete daemonset,configmap kube-proxy --ignore-not-found >/dev/null
+    in_kube_system delete daemonset,configmap kube-proxy --ignore-not-found >/dev/null
     return
   fi
   [[ ! -e $kube_proxy_mark ]] || waits=yes
@@ -78,7 +87,7 @@ settle_addons() {
   pods=$(kube_proxy_generation)
   run_kubeadm init phase addon kube-proxy || explain_kubeadm
   if [[ $waits == yes || ($(kube_proxy_config) != "$before" && $(kube_proxy_generation) == "$pods") ]]; then
-    kubectl --namespace kube-system rollout restart daemonset/kube-proxy >/dev/null
+    in_kube_system rollout restart daemonset/kube-proxy >/dev/null
   fi
   rm --force "$kube_proxy_mark"
 }
@@ -87,16 +96,16 @@ settle_addons() {
 # would meanwhile lead to pods that a rollout ends.
 settle_coredns() {
   local preference
-  preference=$(kubectl --namespace kube-system get service kube-dns --ignore-not-found --output jsonpath='{.spec.trafficDistribution}')
+  preference=$(in_kube_system get service kube-dns --ignore-not-found --output jsonpath='{.spec.trafficDistribution}')
   run_kubeadm init phase addon coredns || explain_kubeadm
   [[ -z $preference ]] ||
-    kubectl --namespace kube-system patch service kube-dns --patch "{\"spec\": {\"trafficDistribution\": \"$preference\"}}" >/dev/null
+    in_kube_system patch service kube-dns --patch "{\"spec\": {\"trafficDistribution\": \"$preference\"}}" >/dev/null
 }
 
 kube_proxy_config() {
-  kubectl --namespace kube-system get configmap kube-proxy --ignore-not-found --output jsonpath='{.data.config\.conf}'
+  in_kube_system get configmap kube-proxy --ignore-not-found --output jsonpath='{.data.config\.conf}'
 }
 
 kube_proxy_generation() {
-  kubectl --namespace kube-system get daemonset kube-proxy --ignore-not-found --output jsonpath='{.metadata.generation}'
+  in_kube_system get daemonset kube-proxy --ignore-not-found --output jsonpath='{.metadata.generation}'
 }

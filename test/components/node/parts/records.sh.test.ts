@@ -54,6 +54,15 @@ describe("what a cluster records of its configuration", () => {
         assert.deepEqual(records(), [upload, ...addons]);
     });
 
+    it("is recorded although a connection breaks", () => {
+        node.stub("kubectl", { annotate: '(($(grep --count annotate "$LOG/calls") > 1))' });
+
+        const run = node.settle(changed);
+
+        assert.equal(run.status, 0, run.stderr);
+        assert.deepEqual(records(), [upload, ...addons]);
+    });
+
     it("is not what only this node has: its own document", () => {
         const own = "kind: InitConfiguration\nname: another";
 
@@ -171,10 +180,11 @@ describe("what a cluster records of its configuration", () => {
         node.write(down, "rollout");
         assert.notEqual(node.settle(changed).status, 0);
         node.remove(down);
+        const refused = restarts().length;
 
         node.settle(changed);
 
-        assert.equal(restarts().length, 2);
+        assert.equal(restarts().length, refused + 1);
         assert.equal(node.exists(`${state}/kube-proxy-changes`), false);
     });
 
