@@ -57,11 +57,13 @@ dns_is_ready() {
 # It needs the API server's Service, and so kube-proxy and the pod network on its node.
 explain_dns() {
   local seen=$LAST_SEEN broken
-  if [[ $seen == *" on : "* && $seen != *" on "[a-z0-9]* ]]; then
+  # Where the scheduler has said nothing of them, it is the one that is missing.
+  if [[ $seen == *" on : "[0-9]* && $seen != *" on "[a-z0-9]* ]]; then
     echo "$NODE: has no DNS, since no node takes its pods: ${seen%%$'\n'*}"
     return
   fi
   broken=$(pods_of "kube-proxy, flannel" | sed --quiet 's/^False //p' | cut -c1-300 | paste -sd';') || true
+  [[ $seen == *" on "[a-z0-9]* ]] || broken="no scheduler has looked at its pods"
   fail "no pod of CoreDNS is ready after $dns_limit_seconds s: $(cut -c1-300 <<<"$seen" | paste -sd';')" \
     "${broken:-CoreDNS itself does not start, or does not reach the API server}" \
     "see \`npm run status\` and \`npm run kubectl -- logs --namespace kube-system --selector k8s-app=kube-dns\`, then run \`pulumi up\` again"

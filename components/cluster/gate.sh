@@ -11,7 +11,8 @@ main() {
   wait_for 120 "all nodes to be Ready" all_are_ready ||
     fail "not all nodes are Ready: $LAST_SEEN" "an upgrade would take another one away" "bring them back, replace them or take them out first"
   wait_for 60 "all members of etcd to be healthy" etcdctl endpoint health --cluster ||
-    fail "etcd is not healthy: $LAST_SEEN" "an upgrade restarts its members one after another" "bring the member back, or replace its machine, first"
+    fail "etcd is not healthy: $(grep --invert-match ' is healthy' <<<"$LAST_SEEN" || echo "not all members have answered in time")" \
+      "an upgrade restarts its members one after another" "bring the member back, or replace its machine, first"
   etcd_is_new_enough
 }
 

@@ -140,6 +140,13 @@ describe("settle-dns.sh", () => {
         assert.match(run.stdout, /has no DNS, since no node takes its pods: False coredns-a on : 0\/1 nodes are/);
     });
 
+    it("fails where no scheduler has said anything of the pods", () => {
+        const run = settleDns({ dns: [" coredns-a on : "] });
+
+        assert.equal(run.status, 97);
+        assert.match(run.stderr, /cause: {3}no scheduler has looked at its pods\n/);
+    });
+
     it("waits for nothing where the user's network plugin is still to come", () => {
         const run = settleDns({ ready: "False False", dns: ["False coredns-a on : "] });
 

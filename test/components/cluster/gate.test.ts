@@ -51,6 +51,11 @@ describe("gate.sh", () => {
             seen: /seen: {4}etcd is not healthy: https:\/\/10\.0\.0\.12:2379 is unhealthy\n/,
         },
         {
+            title: "the answer of a member of etcd is missing",
+            cluster: { health: "echo 'https://10.0.0.11:2379 is healthy: committed'; exit 1" },
+            seen: /seen: {4}etcd is not healthy: not all members have answered in time\n/,
+        },
+        {
             title: "a member of etcd is too old",
             cluster: { etcd: ["3.6.11", "3.6.9"] },
             seen: /seen: {4}etcd 3\.6\.9 runs; Kubernetes 1\.37\.1 brings one that needs all members to be at least 3\.6\.11\n/,
