@@ -9,10 +9,9 @@ member_id() {
 # remove_member PEER_URL [alive]: takes the member with this peer URL out, if there is one. etcd refuses while another
 # member is connected for less than 5 s, as one is that has just joined; meanwhile one that is alive may come to lead again.
 remove_member() {
-  local id
   wait_for 60 "etcd to say which members it has" member_id "$1" || return 1
-  id=$(member_id "$1") || return 1
-  [[ -n $id ]] || return 0
+  # Among its last words may be warnings.
+  grep --quiet --line-regexp --extended-regexp '[0-9a-f]+' <<<"$LAST_SEEN" || return 0
   phase "taking its etcd member out"
   wait_for 60 "etcd to let its member go" member_goes "$1" "${2:-}"
 }

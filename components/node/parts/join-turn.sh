@@ -8,9 +8,16 @@ turn_limit_seconds=900
 wait_for_turn() {
   phase "waiting until no other control plane joins"
   open_turns
-  wait_for "$turn_limit_seconds" "the control planes that join before it" in_turn nobody_joins ||
+  wait_for "$turn_limit_seconds" "the control planes that join before it" begin_turn ||
     fail "another control plane is still joining: $LAST_SEEN" "its join failed, or its machine is gone" \
       "run \`pulumi up\` again; take a machine that is gone out of the configuration, or replace it"
+}
+
+# Each look starts a process in a pod of etcd, and takes processor time from the join that it waits for.
+begin_turn() {
+  in_turn nobody_joins && return
+  sleep 1
+  return 1
 }
 
 # No control plane has a token and is not a voter yet. And no other member is lost: etcd takes no new one beside it, and kubeadm
