@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Static pods of the control plane: which of them differ from what kubeadm would write, and their change to that.
-: "${state_folder:?}" "${log_file?}" "${kubelet_before:?}"
+: "${state_folder:?}" "${log_file?}" "${kubelet_before:?}" "${phase_name:?}"
 
 readonly manifests=/etc/kubernetes/manifests
 readonly described=$state_folder/described
