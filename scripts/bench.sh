@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Measures `pulumi up` against a plain script of kubeadm commands, then changes of the cluster; writes bench.json.
 # Takes --rounds N (default 2), --upgrade-from VERSION, and --online or --offline. With --sizes N,N it measures, on machines
-# that are simulated, what one more worker costs beside so many others.
+# that are simulated, what one more worker costs beside so many others. With --changes-with-workers N each round has changes alone:
+# a flag and a replaced control plane, or with --upgrade-from the upgrade.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/prepare.sh
 source "$(dirname "${BASH_SOURCE[0]}")/prepare.sh"

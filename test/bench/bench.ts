@@ -1,11 +1,10 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { cpus, totalmem } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { ApiClient } from "../e2e/support/apiClient";
-import { Traffic } from "../e2e/support/traffic";
+import { changeFlag, replaceFirst, upgrade } from "./changes";
 import { type Command, Copy, show } from "./commands";
-import { secondsOfPhases, type TimedEvent } from "./phases";
+import { type Change, median, summary } from "./summary";
 
 /** Seconds that each command took. */
 interface Results {
@@ -18,17 +17,6 @@ interface Results {
     readonly destroy: number;
 }
 
-/** A change of a running cluster, and what became of ten reads and ten writes a second meanwhile. */
-interface Change {
-    readonly what: string;
-    readonly seconds: number;
-    readonly calls: number;
-    readonly failed: number;
-    readonly longestGapSeconds: number;
-    /** Where its seconds went. */
-    readonly phases: readonly (readonly [string, number])[];
-}
-
 const bench = __dirname;
 const project = join(bench, "..", "..");
 const [folder = "", stack = "", ...flags] = process.argv.slice(2);
@@ -38,17 +26,32 @@ const destroy: Command = [copy.pulumi, "destroy", "--yes", "--skip-preview"];
 void main();
 
 async function main(): Promise<void> {
-    const { rounds, upgrade } = readFlags();
-    report(await measure(rounds, upgrade));
+    const { rounds, upgradeFrom, workers } = readFlags();
+    if (workers === undefined) {
+        report(await measure(rounds, upgradeFrom));
+    } else if (upgradeFrom === undefined) {
+        console.log(summary(await flagsAndMachines(rounds, workers)));
+    } else {
+        console.log(summary(await upgrades(rounds, workers, upgradeFrom)));
+    }
 }
 
-function readFlags(): { rounds: number; upgrade: string | undefined } {
-    const options = { rounds: { type: "string", default: "2" }, "upgrade-from": { type: "string" } } as const;
-    const { rounds, "upgrade-from": upgrade } = parseArgs({ args: flags, options, strict: false }).values;
+function readFlags(): { rounds: number; upgradeFrom: string | undefined; workers: number | undefined } {
+    const options = {
+        rounds: { type: "string", default: "2" },
+        "upgrade-from": { type: "string" },
+        "changes-with-workers": { type: "string" },
+    } as const;
+    const { values } = parseArgs({ args: flags, options, strict: false });
+    const { rounds, "upgrade-from": from, "changes-with-workers": workers } = values;
     if (!/^[1-9]\d?$/.test(String(rounds))) {
         throw new Error(`--rounds is ${String(rounds)}; it must be a number from 1 to 99`);
     }
-    return { rounds: Number(rounds), upgrade: typeof upgrade === "string" ? upgrade : undefined };
+    if (workers !== undefined && !/^\d$/.test(String(workers))) {
+        throw new Error(`--changes-with-workers is ${String(workers)}; it must be a number from 0 to 9`);
+    }
+    const upgradeFrom = typeof from === "string" ? from : undefined;
+    return { rounds: Number(rounds), upgradeFrom, workers: workers === undefined ? undefined : Number(workers) };
 }
 
 async function measure(rounds: number, upgradeFrom: string | undefined): Promise<Results> {
@@ -66,43 +69,33 @@ async function measure(rounds: number, upgradeFrom: string | undefined): Promise
     const preview = await copy.timed("preview, nothing to change", [copy.pulumi, "preview"]);
     copy.configure({ workerNodes: 3 });
     const addWorker = await copy.timed("one more worker", copy.up, untilReady(3));
-    const changes = [
-        await change("one flag of the API server", { apiServerExtraArgs: { "max-requests-inflight": "500" } }),
-        await change("the first control plane replaced", { replace: ["control-plane-1"] }),
-    ];
+    const changes = [await changeFlag(copy, 1), await replaceFirst(copy)];
     const destroyed = await copy.timed("destroy", destroy);
-    if (upgradeFrom !== undefined) {
-        copy.configure({ kubernetesVersion: upgradeFrom, workerNodes: 2 });
-        await copy.timed(`pulumi up with ${upgradeFrom}`, copy.up, untilReady(2));
-        changes.push(await change(`3+2 upgraded from ${upgradeFrom}`, { kubernetesVersion: undefined }));
-        await copy.run(destroy);
-    }
+    changes.push(...(upgradeFrom === undefined ? [] : await upgrades(1, 2, upgradeFrom)));
     return { plain: plainTimes, pulumi: pulumiTimes, secondUp, preview, addWorker, changes, destroy: destroyed };
 }
 
-async function change(what: string, settings: Readonly<Record<string, unknown>>): Promise<Change> {
-    const kubeconfig = join(folder, "kubeconfig");
-    await copy.run([
-        "bash",
-        "-c",
-        `umask 077; "$0" stack output kubeconfig --show-secrets >"$1"`,
-        copy.pulumi,
-        kubeconfig,
-    ]);
-    copy.configure(settings);
-    const traffic = await Traffic.start(new ApiClient(kubeconfig));
-    const log = join(folder, "events");
-    const seconds = await copy.timed(what, ["env", "PULUMI_DEBUG_COMMANDS=true", ...copy.up, "--event-log", log]);
-    const { reads, writes } = await traffic.stop();
-    const events = readFileSync(log, "utf8").trim().split("\n");
-    return {
-        what,
-        seconds,
-        phases: secondsOfPhases(events.map((line) => JSON.parse(line) as TimedEvent)),
-        calls: reads.calls + writes.calls,
-        failed: reads.failed + writes.failed,
-        longestGapSeconds: Math.max(reads.longestGapSeconds, writes.longestGapSeconds),
-    };
+/** Changes a flag and replaces a machine in each round, all in one cluster. */
+async function flagsAndMachines(rounds: number, workers: number): Promise<Change[]> {
+    const changes: Change[] = [];
+    copy.configure({ workerNodes: workers });
+    await copy.timed("pulumi up", copy.up, untilReady(workers));
+    for (let round = 1; round <= rounds; round++) {
+        changes.push(await changeFlag(copy, round), await replaceFirst(copy));
+    }
+    return changes;
+}
+
+/** Makes a cluster in each round, and upgrades it. */
+async function upgrades(rounds: number, workers: number, from: string): Promise<Change[]> {
+    const changes: Change[] = [];
+    for (let round = 1; round <= rounds; round++) {
+        copy.configure({ kubernetesVersion: from, workerNodes: workers, replace: undefined });
+        await copy.timed(`pulumi up with ${from}`, copy.up, untilReady(workers));
+        changes.push(await upgrade(copy, from));
+        await copy.run(destroy);
+    }
+    return changes;
 }
 
 function untilReady(workers: number): Command {
@@ -128,23 +121,10 @@ function report(results: Results): void {
     for (const [what, times] of rows) {
         console.log(`| ${what} | ${show(median(times))} | ${times.map(show).join(", ")} |`);
     }
-    console.log("\n| change | time | calls failed | longest time without an answer |\n|---|---|---|---|");
-    for (const { what, seconds, calls, failed, longestGapSeconds } of results.changes) {
-        console.log(`| ${what} | ${show(seconds)} | ${failed} of ${calls} | ${show(longestGapSeconds)} |`);
-    }
-    for (const { what, phases } of results.changes) {
-        console.log(`\n${what}:\n${phases.map(([phase, seconds]) => `- ${seconds} s ${phase}`).join("\n")}`);
-    }
+    console.log(`\n${summary(results.changes)}`);
     console.log(`\n\`pulumi up\` takes ${ratio.toFixed(2)} × the time of the plain script.`);
 
     const computer = { cpus: cpus().length, model: cpus()[0]?.model, memoryGiB: Math.round(totalmem() / 2 ** 30) };
     const content = { date: new Date().toISOString(), computer, ratio, seconds: results };
     writeFileSync(join(project, "bench.json"), `${JSON.stringify(content, undefined, 2)}\n`);
-}
-
-function median(times: readonly number[]): number {
-    const sorted = [...times].sort((a, b) => a - b);
-    const lower = sorted[Math.ceil(sorted.length / 2) - 1] ?? NaN;
-    const upper = sorted[Math.floor(sorted.length / 2)] ?? NaN;
-    return (lower + upper) / 2;
 }
