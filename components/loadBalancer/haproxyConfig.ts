@@ -30,11 +30,14 @@ const globalLines = [
 const healthLines = `monitor-uri ${haproxyHealthPath}
 monitor fail if { nbsrv(control-planes) lt 1 }`;
 
+// An API server that shuts down gets no new connections, and answers the calls that it has. Any other failure marks it down.
+const drainLine = 'http-check expect error-status L7OKC ! string "[-]shutdown failed"';
+
 /** haproxy.cfg for the API servers: TLS passes through, and only what proves to be a ready API server is used. */
 export function haproxyConfig(args: HaproxyConfigArgs): string {
     const servers = args.backends.map(({ name, address }) => `    server ${name} ${address}:${apiServerPort}`);
     // The clients of an only server have nowhere else to go.
-    const ending = servers.length > 1 ? " on-marked-down shutdown-sessions" : "";
+    const [drain, ending] = servers.length > 1 ? [drainLine, " on-marked-down shutdown-sessions"] : ["", ""];
     const { global = "", defaults = "", frontend = "", backend = "", sections = "" } = args.settings;
     // Watches last for hours, and many connections start at once when an API server goes: hence long times and leastconn,
     // which evens them out again when it is back. It also has all new ones try a machine that was just lost, until checks
@@ -63,7 +66,7 @@ frontend kubernetes
 
 backend control-planes
     balance leastconn
-    option httpchk GET /readyz
+    option httpchk GET /readyz${added(drain)}
     http-check expect status 200
     default-server check check-ssl verify required ca-file ${haproxyCaFile} verifyhost kubernetes.default.svc
     default-server tcp-ut 2s observe layer4 error-limit 3 on-error mark-down

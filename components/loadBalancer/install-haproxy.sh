@@ -22,7 +22,7 @@ main() {
   phase "configuring HAProxy"
   put_file "$CA_FILE" 0644 "$CA_CERTIFICATE"
   # Lines of the user may hold hashes of passwords.
-  put_file "$config_file.new" 0600 "$HAPROXY_CONFIG"
+  put_file "$config_file.new" 0600 "$(config_for_version)"
   words=$(haproxy -c -f "$config_file.new" 2>&1) ||
     fail "HAProxy refuses its configuration, and keeps the one before: $(first_alert "$words")" "a line of the key haproxy, most likely" \
       "put right what it names; without that key this is a defect of the program, please report it"
@@ -36,6 +36,14 @@ main() {
   wait_for 30 "HAProxy to listen" listens || fail "HAProxy does not listen on 6443" "see journalctl -u haproxy" "put right what it says"
   rm --force "$config_file.before"
   record_files "$config_file" "$CA_FILE"
+}
+
+# Before 2.4 a check cannot drain a server. There an API server that shuts down is marked down.
+config_for_version() {
+  case $(haproxy -v 2>&1) in
+    *"Proxy version 2."[0-3].*) sed '/^ *http-check expect error-status L7OKC /d' <<<"$HAPROXY_CONFIG" ;;
+    *) echo "$HAPROXY_CONFIG" ;;
+  esac
 }
 
 # The process that answers: where another one cannot start, HAProxy goes on with this one, and says so in its journal only.

@@ -47,8 +47,15 @@ describe("haproxyConfig", () => {
         assert.match(text, /default-server tcp-ut 2s observe layer4 .* mark-down/);
     });
 
+    it("drains an API server that shuts down before its status could mark it down", () => {
+        assert.deepEqual(
+            section("backend control-planes").filter((line) => line.startsWith("http-check")),
+            ['http-check expect error-status L7OKC ! string "[-]shutdown failed"', "http-check expect status 200"],
+        );
+    });
+
     it("does not end the connections of an only API server", () => {
-        assert.doesNotMatch(haproxyConfig({ ...args, backends: args.backends.slice(0, 1) }), /shutdown-sessions/);
+        assert.doesNotMatch(haproxyConfig({ ...args, backends: args.backends.slice(0, 1) }), /shutdown-sessions|L7OKC/);
     });
 
     it("keeps quiet watches open", () => {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { haproxyCaFile } from "../../../components/loadBalancer/haproxyConfig";
+import { haproxyCaFile, haproxyConfig } from "../../../components/loadBalancer/haproxyConfig";
 import { type FakeNode, fakeNode, type Run } from "../../support/fakeNode";
 import { programScript } from "../../support/programScripts";
 
@@ -88,10 +88,29 @@ describe("install-haproxy.sh", () => {
         assert.equal(node.exists(haproxyCaFile), false);
     });
 
-    function install(): Run {
+    const versions = [
+        ["HA-Proxy version 2.0.33-0ubuntu0.1 2023/10/31", false],
+        ["HA-Proxy version 2.2.9-2+deb11u7 2025/04/23", false],
+        ["HAProxy version 2.4.24-0ubuntu0.22.04.1 2023/10/31", true],
+        ["HAProxy version 3.0.11-1 2025/06/03", true],
+    ] as const;
+    for (const [version, drains] of versions) {
+        it(`${drains ? "keeps" : "leaves out"} the check that drains with ${version}`, () => {
+            node.stub("haproxy", `echo '${version}'`);
+            const backends = ["a", "b"].map((name) => ({ name, address: "10.0.0.1" }));
+
+            assert.equal(install(haproxyConfig({ backends, settings: {}, tellsHealth: false })).status, 0);
+
+            const written = node.read("/etc/haproxy/haproxy.cfg");
+            assert.equal(written.includes("L7OKC"), drains);
+            assert.match(written, /\n {4}http-check expect status 200\n/);
+        });
+    }
+
+    function install(config = "the configuration"): Run {
         return node.run(installHaproxy, {
             NODE: "lb",
-            HAPROXY_CONFIG: "the configuration",
+            HAPROXY_CONFIG: config,
             CA_CERTIFICATE: "the CA",
             CA_FILE: haproxyCaFile,
         });
