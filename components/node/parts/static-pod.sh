@@ -7,7 +7,13 @@ has_ended() {
     "end it by hand, or restart the machine"
 }
 
-# The kubelet removes a pod's own slice last; before that it would put a new pod of the same name off.
+# The kubelet puts a pod off for 10 to 15 s while it knows an earlier one of that name. It forgets one at its next look at the
+# containers, which it takes each second. Its housekeeping may have removed the slice before that.
+let_kubelet_forget() {
+  sleep 1.3
+}
+
+# Its container has ended, and the kubelet has removed the pod's own slice.
 is_gone() {
   local pid pod
   pid=$(container_pid "$1") || return 1

@@ -52,6 +52,7 @@ restart_static_pods() {
     take_away etcd
     has_ended etcd
   fi
+  let_kubelet_forget
   [[ " $* " != *" kube-apiserver "* ]] || exchange_kubelet
   [[ " $* " != *" etcd "* ]] || start etcd
   [[ " $* " != *" kube-apiserver "* ]] || start kube-apiserver

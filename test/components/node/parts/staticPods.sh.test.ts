@@ -85,6 +85,21 @@ describe("the static pods of a control plane that is settled", () => {
         });
     });
 
+    it("stay away together until the kubelet has forgotten them", () => {
+        node = runningNode("control-plane", {
+            ...allButControlPlane,
+            ...nothing("certificates_end", "settle_records"),
+            let_kubelet_forget: 'phase "pausing beside $(ls "$manifests" | paste -sd,)"',
+        });
+        node.kubeadmWrites("etcd", manifest("new"));
+
+        assert.deepEqual(phases(node.settle()).slice(3, 6), [
+            "ending etcd",
+            "pausing beside kube-controller-manager.yaml,kube-scheduler.yaml",
+            "starting etcd",
+        ]);
+    });
+
     it("lose the files for flags that only what ran before has seen", () => {
         node.write(`${state}/files/before/audit.yaml`);
 
