@@ -2,7 +2,8 @@
 # Measures `pulumi up` against a plain script of kubeadm commands, then changes of the cluster; writes bench.json.
 # Takes --rounds N (default 2), --upgrade-from VERSION, and --online or --offline. With --sizes N,N it measures, on machines
 # that are simulated, what one more worker costs beside so many others. With --changes-with-workers N each round has changes alone:
-# a flag and a replaced control plane, or with --upgrade-from the upgrade.
+# a flag and a replaced control plane, --only flag or --only replace, or with --upgrade-from the upgrade.
+# With --program COMMIT that commit's program is measured.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/prepare.sh
 source "$(dirname "${BASH_SOURCE[0]}")/prepare.sh"
@@ -11,7 +12,12 @@ main() {
   prepare "$@"
   copy=$(mktemp -d)
   trap clean_up EXIT
-  copy_project
+  if [[ " $* " =~ " --program "([^ ]+) ]]; then
+    copy_commit "${BASH_REMATCH[1]}"
+  else
+    copy_checkout
+  fi
+  make_stack
   if [[ ${1:-} == --sizes ]]; then
     local sizes
     IFS=, read -ra sizes <<<"${2:?give sizes, such as 3,30}"
@@ -26,9 +32,18 @@ main() {
 }
 
 # A copy has a stack, a state and a configuration of its own, so the checkout and the user's backend stay as they are.
-copy_project() {
+copy_checkout() {
   tar --create --directory "$project" --exclude ./node_modules --exclude ./.git --exclude ./.state . |
     tar --extract --directory "$copy"
+}
+
+# copy_commit COMMIT: its program gets today's engine and machines. Its own scripts would build others.
+copy_commit() {
+  git -C "$project" archive --end-of-options "$1" | tar --extract --directory "$copy"
+  cp "$project/test/bench/pulumi.sh" "$copy/scripts/pulumi.sh"
+}
+
+make_stack() {
   ln --symbolic "$project/node_modules" "$copy/"
   mkdir "$copy/.state"
   export PULUMI_BACKEND_URL="file://$copy/.state?metadata=skip" PULUMI_CONFIG_PASSPHRASE=bench PULUMI_STACK=bench PULUMI_HOME=$CACHE/pulumi-home

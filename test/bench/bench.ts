@@ -17,30 +17,39 @@ interface Results {
     readonly destroy: number;
 }
 
+interface Flags {
+    readonly rounds: number;
+    readonly upgradeFrom: string | undefined;
+    readonly workers: number | undefined;
+    readonly only: string | undefined;
+}
+
 const bench = __dirname;
 const project = join(bench, "..", "..");
 const [folder = "", stack = "", ...flags] = process.argv.slice(2);
 const copy = new Copy(folder, stack);
 const destroy: Command = [copy.pulumi, "destroy", "--yes", "--skip-preview"];
+const inOneCluster = { flag: changeFlag, replace: replaceFirst };
 
 void main();
 
 async function main(): Promise<void> {
-    const { rounds, upgradeFrom, workers } = readFlags();
+    const { rounds, upgradeFrom, workers, only } = readFlags();
     if (workers === undefined) {
         report(await measure(rounds, upgradeFrom));
     } else if (upgradeFrom === undefined) {
-        console.log(summary(await flagsAndMachines(rounds, workers)));
+        console.log(summary(await flagsAndMachines(rounds, workers, only)));
     } else {
         console.log(summary(await upgrades(rounds, workers, upgradeFrom)));
     }
 }
 
-function readFlags(): { rounds: number; upgradeFrom: string | undefined; workers: number | undefined } {
+function readFlags(): Flags {
     const options = {
         rounds: { type: "string", default: "2" },
         "upgrade-from": { type: "string" },
         "changes-with-workers": { type: "string" },
+        only: { type: "string" },
     } as const;
     const { values } = parseArgs({ args: flags, options, strict: false });
     const { rounds, "upgrade-from": from, "changes-with-workers": workers } = values;
@@ -50,8 +59,12 @@ function readFlags(): { rounds: number; upgradeFrom: string | undefined; workers
     if (workers !== undefined && !/^\d$/.test(String(workers))) {
         throw new Error(`--changes-with-workers is ${String(workers)}; it must be a number from 0 to 9`);
     }
+    const only = values.only?.toString();
+    if (only !== undefined && !Object.hasOwn(inOneCluster, only)) {
+        throw new Error(`--only is ${only}; it must be ${Object.keys(inOneCluster).join(" or ")}`);
+    }
     const upgradeFrom = typeof from === "string" ? from : undefined;
-    return { rounds: Number(rounds), upgradeFrom, workers: workers === undefined ? undefined : Number(workers) };
+    return { rounds: Number(rounds), upgradeFrom, workers: workers === undefined ? undefined : Number(workers), only };
 }
 
 async function measure(rounds: number, upgradeFrom: string | undefined): Promise<Results> {
@@ -76,12 +89,15 @@ async function measure(rounds: number, upgradeFrom: string | undefined): Promise
 }
 
 /** Changes a flag and replaces a machine in each round, all in one cluster. */
-async function flagsAndMachines(rounds: number, workers: number): Promise<Change[]> {
+async function flagsAndMachines(rounds: number, workers: number, only: string | undefined): Promise<Change[]> {
+    const kinds = Object.entries(inOneCluster).filter(([name]) => only === undefined || name === only);
     const changes: Change[] = [];
     copy.configure({ workerNodes: workers });
     await copy.timed("pulumi up", copy.up, untilReady(workers));
     for (let round = 1; round <= rounds; round++) {
-        changes.push(await changeFlag(copy, round), await replaceFirst(copy));
+        for (const [, change] of kinds) {
+            changes.push(await change(copy, round));
+        }
     }
     return changes;
 }
