@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { text as readAll } from "node:stream/consumers";
 import * as pulumi from "@pulumi/pulumi";
 import program from "../index";
-import { clusterOutputs, withoutMembers } from "./support/clusterOutputs";
+import { clusterOutputs, withoutTurns } from "./support/clusterOutputs";
 import type { ClusterFacts } from "../changes/clusterFacts";
 import { type MockPulumi, mockPulumi, valueOf } from "./support/mockPulumi";
 import { snapshot, snapshotFile } from "./support/snapshot";
@@ -121,7 +121,7 @@ describe("the program", () => {
         await stack({ controlPlaneNodes: "1" });
         const facts = await lastFacts();
 
-        const engine = await stack({ controlPlaneNodes: "1" }, { facts }, withoutMembers);
+        const engine = await stack({ controlPlaneNodes: "1" }, { facts }, withoutTurns);
         await program();
 
         const { options } = await engine.resource("worker-2-drain");

@@ -63,7 +63,7 @@ export class Cluster extends pulumi.ComponentResource {
         const made = exists ? [] : platform.machines.map(({ resource }) => resource);
         const evicted = evictions(`${name}-evictions`, args.data, made, child);
         const kubectl = installOnAdmin(`${name}-kubectl`, installKubectl, context, child);
-        const { nodes, etcd, record } = initialize(phase, evicted);
+        const { nodes, etcd, record, isAsMade } = initialize(phase, evicted);
 
         const clusterSteps = [record, ...balancers, ...(platform.movingEndpoint ?? []), kubectl];
         const after = (...more: readonly pulumi.Resource[]) => ({ ...child, dependsOn: [...clusterSteps, ...more] });
@@ -73,7 +73,7 @@ export class Cluster extends pulumi.ComponentResource {
         const addons = clusterAddons(phase, clusterSteps);
         const dependsOn = [...clusterSteps, declared, ...addons.beforeNodes];
         const lanes = machines.map((machine) => laneOf(machine, args));
-        joinAll(nodes, lanes, [gate, ...runningEtcd], { evictions: evicted, dependsOn });
+        joinAll(nodes, { lanes, gate, runningEtcd, isAsMade }, { evictions: evicted, dependsOn });
 
         const members = nodes.flatMap(({ member }) => member ?? []);
         addons.afterNodes(members);

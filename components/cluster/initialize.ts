@@ -16,6 +16,8 @@ export interface Initialized {
     readonly etcd: Etcd | undefined;
     /** The record that the cluster exists. */
     readonly record: pulumi.Resource;
+    /** Whether no update has completed yet, and this one describes the cluster as `kubeadm init` made it. */
+    readonly isAsMade: Promise<boolean>;
 }
 
 /** Prepares all machines, makes external etcd, and runs `kubeadm init` on the first control plane. */
@@ -43,7 +45,8 @@ export function initialize(args: PhaseArgs, evictions: pulumi.Resource): Initial
         { after: exists ? "exists" : ready, snapshotChecksum: snapshot.checksum },
         { parent },
     );
-    return { nodes, etcd, record };
+    const isAsMade = exists || pulumi.runtime.isDryRun() ? Promise.resolve(false) : record.ranAsDescribed();
+    return { nodes, etcd, record, isAsMade };
 }
 
 function makeNode(

@@ -5,26 +5,35 @@ import type { JoinArgs, Node } from "../node/node";
 import { tellJoins } from "./joinProgress";
 import { type LaneNode, turns } from "./lanes";
 
+/** What orders the steps that can disturb a running node. */
+export interface Order {
+    readonly lanes: readonly LaneNode[];
+    /** These two come before all of them. */
+    readonly gate: pulumi.Resource;
+    readonly runningEtcd: readonly pulumi.Resource[];
+    /** Whether all nodes have joined as they are described. Then none is disturbed, and none waits for its turn. */
+    readonly isAsMade: Promise<boolean>;
+}
+
 /** No node waits for another one to join; what can disturb a running node goes through lanes. */
 export function joinAll(
     nodes: readonly Node[],
-    lanes: readonly LaneNode[],
-    first: readonly pulumi.Resource[],
+    { lanes, gate, runningEtcd, isAsMade }: Order,
     args: Omit<JoinArgs, "settlesAfter">,
 ): void {
     const before = turns(lanes);
     const byName = new Map(nodes.map((node) => [node.machine.name, node]));
-    const lastControlPlane = nodes.filter(({ machine }) => machine.role === "control-plane").at(-1);
     for (const node of nodes) {
         const turn = before.get(node.machine.name);
         const ahead = byName.get(turn?.after ?? "");
         const step = turn?.until === "member" ? ahead?.member : ahead?.settled;
-        if (step === undefined) {
-            node.join({ ...args, settlesAfter: first });
-        } else {
-            const standIn = node.machine.role === "worker" ? lastControlPlane?.settled : undefined;
-            node.join({ ...args, settlesAfter: [...first, standIn === undefined ? step : whenDone(step, standIn)] });
-        }
+        const awaited = isAsMade.then((waitsForNone) => {
+            if (step === undefined || waitsForNone) {
+                return gate;
+            }
+            return node.machine.role === "worker" ? whenDone(step, gate) : step;
+        });
+        node.join({ ...args, settlesAfter: [gate, ...runningEtcd, awaited] });
     }
     if (!pulumi.runtime.isDryRun()) {
         const joins = lanes
@@ -43,6 +52,6 @@ async function endsWell(step: RemoteScript | undefined): Promise<boolean> {
  * engine writes its whole state for each dependency that shifts (ADR 25). A step that did not end well is given itself, so that
  * the engine leaves out what comes after it, also with --continue-on-error.
  */
-async function whenDone(step: RemoteScript, earlier: RemoteScript): Promise<RemoteScript> {
+async function whenDone(step: RemoteScript, earlier: pulumi.Resource): Promise<pulumi.Resource> {
     return pulumi.runtime.isDryRun() || (await endsWell(step)) ? earlier : step;
 }

@@ -1,5 +1,6 @@
 import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { opened } from "../../base/opened";
 import { type HttpProxy, throughProxy } from "./httpProxy";
 import type { Connection } from "./machine";
 import { type Script, unpack, type Value } from "./script";
@@ -34,10 +35,14 @@ export interface RemoteScriptArgs {
  * secret ones included, travel on stdin.
  */
 export class RemoteScript extends remote.Command {
+    /** The script with its values as this update describes them. */
+    private readonly described: pulumi.Output<string>;
+
     constructor(name: string, args: RemoteScriptArgs, opts: pulumi.CustomResourceOptions) {
         const { script, values } = throughProxy(args.httpProxy, args);
         script.check(Object.keys(values));
         const runsAnew = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
+        const stdin = pulumi.secret(pulumi.output(values).apply((all) => script.pack(all)));
         super(
             name,
             {
@@ -45,7 +50,7 @@ export class RemoteScript extends remote.Command {
                 create: args.onCreate === "nothing" ? nothing : commandLine("create", args.limitSeconds),
                 update: args.onUpdate === "run" ? commandLine("update", args.limitSeconds) : nothing,
                 ...(args.onDelete === "run" ? { delete: commandLine("delete", args.limitSeconds) } : {}),
-                stdin: pulumi.secret(pulumi.output(values).apply((all) => script.pack(all))),
+                stdin,
                 triggers: [args.identity ?? "", args.follows?.id ?? ""].filter((trigger) => trigger !== ""),
                 addPreviousOutputInEnv: false,
             },
@@ -58,6 +63,13 @@ export class RemoteScript extends remote.Command {
                 customTimeouts: limits(args.limitSeconds + 60),
             }),
         );
+        this.described = stdin;
+    }
+
+    /** Whether it has run with the values that it has now. One that ignores changes of them may have had others. */
+    async ranAsDescribed(): Promise<boolean> {
+        const [ran, described] = await Promise.all([opened(this.stdin).catch(() => undefined), opened(this.described)]);
+        return typeof ran === "string" && ran === described;
     }
 }
 

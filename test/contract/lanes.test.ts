@@ -44,3 +44,37 @@ describe("a lane of workers under the real engine", () => {
         assert.match(stack.said, /9 of 10 joined; not worker-5$/m);
     });
 });
+
+describe("a cluster that no update has completed, under the real engine", () => {
+    const three = { controlPlaneNodes: 3, workerNodes: 1 };
+    const failing = "make Command control-plane-1-settle";
+    let stack: StandInStack;
+
+    before(function () {
+        requireEngine(this);
+        stack = new StandInStack();
+    });
+
+    after(() => {
+        stack.remove();
+    });
+
+    it("settles its nodes without turns, as it was made", () => {
+        const log = stack.upAndFail(three, failing, "--continue-on-error");
+
+        for (const node of ["control-plane-2", "control-plane-3", "worker-1"]) {
+            assert.ok(log.includes(`make Command ${node}-membership`), node);
+        }
+    });
+
+    it("changes them in turn for another description", () => {
+        const changed = { ...three, apiServerExtraArgs: { "max-requests-inflight": "500" } };
+
+        const log = stack.upAndFail(changed, failing, "--continue-on-error");
+
+        assert.deepEqual(
+            log.filter((line) => /^make .*-settle$/.test(line)),
+            [failing],
+        );
+    });
+});

@@ -17,7 +17,7 @@ export function clusterOutputs(resource: runtime.MockResourceArgs): Record<strin
     }
 }
 
-/** The same where no membership ends well, so that each is a dependency of the worker that waits for it. */
-export function withoutMembers(resource: runtime.MockResourceArgs): Record<string, unknown> {
-    return resource.name.endsWith("-membership") ? {} : clusterOutputs(resource);
+/** The same where no settle and no membership ends well, so that each is a dependency of the worker that waits for it. */
+export function withoutTurns(resource: runtime.MockResourceArgs): Record<string, unknown> {
+    return /-(settle|membership)$/.test(resource.name) ? {} : clusterOutputs(resource);
 }

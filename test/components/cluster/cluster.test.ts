@@ -11,7 +11,7 @@ import { endpointForNodes } from "../../../components/platforms/platforms";
 import { createLocalPlatform } from "../../../components/platforms/local/platform";
 import { neverRestored } from "../../../changes/restores";
 import { caCertificate, caCertificateHash } from "../../support/caCertificate";
-import { withoutMembers, clusterOutputs, tokenText } from "../../support/clusterOutputs";
+import { withoutTurns, clusterOutputs, tokenText } from "../../support/clusterOutputs";
 import { configOf } from "../../support/configOf";
 import { firstUpdate, newData } from "../../support/firstUpdate";
 import { type MockPulumi, mockPulumi, type RegisteredResource, valueOf } from "../../support/mockPulumi";
@@ -172,14 +172,11 @@ describe("the steps of a Cluster", () => {
         );
     });
 
-    it("settle a new cluster's control planes one after another, then all workers at once", async () => {
-        assert.deepEqual(await stepsBefore("drain"), [
-            ["control-plane-1-join", "dev-upgrade-gate"],
-            ["control-plane-1-settle", "control-plane-2-join", "dev-upgrade-gate"],
-            ["control-plane-2-settle", "control-plane-3-join", "dev-upgrade-gate"],
-            ["control-plane-3-settle", "dev-upgrade-gate", "worker-1-join"],
-            ["control-plane-3-settle", "dev-upgrade-gate", "worker-2-join"],
-        ]);
+    it("settle each node of a new cluster when it has joined", async () => {
+        assert.deepEqual(
+            await stepsBefore("drain"),
+            nodes.map((node) => ["dev-upgrade-gate", `${node}-join`].sort()),
+        );
     });
 
     it("settle a node after its drain", async () => {
@@ -393,14 +390,27 @@ describe("the steps of a Cluster that runs", () => {
     it("record the same of a worker whose turn has come, whether it is new or its pool has grown", async () => {
         const recorded = await drainsAfter({ workerNodes: 3 }, nodes, clusterOutputs);
 
-        assert.deepEqual(recorded.slice(3), Array<string>(3).fill("control-plane-3-settle"));
+        assert.deepEqual(recorded.slice(3), ["", "", ""]);
+    });
+
+    it("take turns in a cluster that no update has completed, if it was made with another description", async () => {
+        const outputs: typeof withoutTurns = (resource) =>
+            resource.name === "dev-init" ? { stdin: "another description" } : withoutTurns(resource);
+
+        assert.deepEqual(await drainsAfter({}, [], outputs), [
+            "",
+            "control-plane-1-settle",
+            "control-plane-2-settle",
+            "control-plane-3-settle",
+            "control-plane-3-settle",
+        ]);
     });
 
     /** For each node, the step of another one that must be done before it may be disturbed. */
     async function drainsAfter(
         config: Record<string, unknown>,
         known: readonly string[],
-        outputs = withoutMembers,
+        outputs = withoutTurns,
     ): Promise<string[]> {
         const engine = await mockPulumi({ outputs });
         newCluster(config, { knownNodes: known });
