@@ -126,6 +126,10 @@ haproxy.cfg of load-balancer
    the API may pause for up to 5 s at a time; its pods move to other nodes
 
 haproxy.cfg of load-balancer
+     balance leastconn
+     option httpchk GET /readyz
+-    http-check expect error-status L7OKC ! string "[-]shutdown failed"
+     http-check expect status 200
      default-server check check-ssl verify required ca-file /etc/haproxy/kubernetes-ca.crt verifyhost kubernetes.default.svc
      default-server tcp-ut 2s observe layer4 error-limit 3 on-error mark-down
 -    default-server inter 2s fastinter 300ms downinter 500ms fall 3 rise 1 on-marked-down shutdown-sessions
