@@ -14,8 +14,8 @@ const moments = [
     { step: "flannel-apply", milliseconds: 200 },
     { step: "control-plane-2-admit", milliseconds: 200 },
     { step: "control-plane-2-join", milliseconds: 3000 },
-    { step: "control-plane-3-settle", milliseconds: 300 },
-    { step: "control-plane-3-membership", milliseconds: 100 },
+    { step: "control-plane-2-settle", milliseconds: 300 },
+    { step: "control-plane-2-membership", milliseconds: 100 },
 ];
 
 describe("a creation whose engine is killed ten times", () => {
