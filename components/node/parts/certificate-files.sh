@@ -12,7 +12,7 @@ mark_all_for_restart() {
 certificates_that_end() {
   local file
   for file in $(certificate_files); do
-    certificate_of "$file" | openssl x509 -noout -checkend "$1" >/dev/null || echo "$file"
+    certificate_of "$file" | x509 -checkend "$1" >/dev/null || echo "$file"
   done
 }
 
@@ -28,6 +28,11 @@ certificate_files() {
 # Whether etcd's certificates are made here, as they are where it runs on the control planes.
 has_etcd_ca() {
   [[ -e /etc/kubernetes/pki/etcd/ca.key ]]
+}
+
+# openssl would first read all authorities of the system, which takes five times as long.
+x509() {
+  SSL_CERT_FILE=/dev/null openssl x509 -noout "$@"
 }
 
 certificate_of() {

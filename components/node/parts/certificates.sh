@@ -27,8 +27,7 @@ names_are_as_described() {
   local name
   [[ ! -e $names_record || $(<"$names_record") == "${CERT_SANS[*]}" ]] || return 1
   for name in "${CERT_SANS[@]}"; do
-    openssl x509 -noout "$(name_check "$name")" "$name" -in /etc/kubernetes/pki/apiserver.crt |
-      grep --quiet 'does match' || return 1
+    x509 "$(name_check "$name")" "$name" -in /etc/kubernetes/pki/apiserver.crt | grep --quiet 'does match' || return 1
   done
 }
 
@@ -51,6 +50,6 @@ changes_version() {
 certificates_end() {
   local file
   for file in $(certificate_files); do
-    date --utc --date "$(certificate_of "$file" | openssl x509 -noout -enddate | cut -d= -f2)" +%F
+    date --utc --date "$(certificate_of "$file" | x509 -enddate | cut -d= -f2)" +%F
   done | sort | sed --quiet '1s/^/certificates end /p'
 }

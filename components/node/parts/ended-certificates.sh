@@ -11,7 +11,7 @@ readonly etcd_client=/etc/kubernetes/pki/apiserver-etcd-client.crt
 
 renew_ended_certificates() {
   local words
-  if [[ -n $ETCD_CLIENT_CERTIFICATE ]] && ! openssl x509 -noout -checkend 0 -in "$etcd_client" >/dev/null; then
+  if [[ -n $ETCD_CLIENT_CERTIFICATE ]] && ! x509 -checkend 0 -in "$etcd_client" >/dev/null; then
     phase "putting its certificate for etcd in place, since the one before has ended"
     write_file "$etcd_client" 0644 "$ETCD_CLIENT_CERTIFICATE" || true
   fi
