@@ -32,10 +32,12 @@ export function podNetwork(args: PodNetworkArgs, parent: pulumi.Resource): PodNe
 }
 
 function flannel(args: PodNetworkArgs, parent: pulumi.Resource): PodNetwork {
-    const { prefix, config } = args;
+    const { prefix, config, exists } = args;
     return {
         beforeNodes: [new Addon(`${prefix}flannel`, { ...args, manifest: flannelManifest(config) }, { parent })],
-        afterNodes(dependsOn) {
+        afterNodes(members) {
+            // Nodes that run may lack its image.
+            const dependsOn = exists ? members : args.dependsOn;
             const policies = { manifest: networkPoliciesManifest(), isRemoved: config.networkPolicies === "none" };
             new Addon(`${prefix}network-policies`, { ...args, ...policies, dependsOn }, { parent });
         },

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { parseAllDocuments } from "yaml";
 import { flannelImages, networkPoliciesImage } from "../../../base/software";
 import { networkPoliciesManifest } from "../../../components/addons/networkPolicies";
+import { mockCluster, stepsBefore } from "../../support/mockCluster";
 
 interface Container {
     readonly name: string;
@@ -67,5 +68,22 @@ describe("networkPoliciesManifest", () => {
 
     it("shows its metrics to its node alone", () => {
         assert.ok(pod.containers[0]?.args?.includes("--metrics-bind-address=127.0.0.1:9080"));
+    });
+});
+
+describe("the addon network-policies", () => {
+    it("starts on the nodes of a new cluster as they join", async () => {
+        const before = await stepsBefore(await mockCluster({}), "network-policies-apply");
+
+        assert.deepEqual(before, ["dev-init", "dev-kubectl", "dev-load-balancer-haproxy"]);
+    });
+
+    it("changes in a cluster that runs when all nodes have its image", async () => {
+        const engine = await mockCluster({}, { knownNodes: ["control-plane-1", "worker-1"] });
+
+        assert.deepEqual(await stepsBefore(engine, "network-policies-apply"), [
+            "control-plane-1-membership",
+            "worker-1-membership",
+        ]);
     });
 });

@@ -192,10 +192,10 @@ describe("the steps of a Cluster", () => {
         assert.deepEqual(dependencies.filter(isStep), ["dev-init", "dev-kubectl", "dev-load-balancer-haproxy"]);
     });
 
-    it("make each node of a new cluster a member after it is settled, and let only the check of DNS, policies and the API of metrics wait for that", async () => {
+    it("make each node of a new cluster a member after it is settled, and let only the check of DNS and the API of metrics wait for that", async () => {
         const dependencies = await Promise.all(nodes.map((node) => dependenciesOf(`${node}-membership`)));
         const others = (await engine.resources()).filter(
-            ({ name }) => !["dev-dns", "metrics-server-serve", "network-policies-apply"].includes(name),
+            ({ name }) => !["dev-dns", "metrics-server-serve"].includes(name),
         );
         const all = others.flatMap(({ options }) => options.dependsOn.map(nameOf));
 
