@@ -6,7 +6,7 @@ main() {
   one_at_a_time
   wait_for_api
   phase "applying the addon $NODE"
-  kubectl apply --server-side --field-manager pulumi-kubeadm --force-conflicts --filename - >/dev/null <<<"$MANIFEST"
+  apply_objects --force-conflicts <<<"$MANIFEST"
 }
 
 main "$@" </dev/null

@@ -17,12 +17,12 @@ main() {
   case $DO in
     start)
       phase "starting metrics-server"
-      apply_objects <<<"$MANIFEST"
+      apply_objects --force-conflicts <<<"$MANIFEST"
       ;;
     serve)
       phase "waiting until metrics-server has metrics"
       wait_for "$metrics_limit_seconds" "a pod of metrics-server to be ready" has_metrics || explain_no_metrics
-      apply_objects <<<"$API"
+      apply_objects --force-conflicts <<<"$API"
       ;;
     remove)
       phase "removing metrics-server"

@@ -24,7 +24,7 @@ settle_node_dns() {
     return
   fi
   phase "bringing its DNS to each node"
-  kubectl patch --local --filename - --patch "$NODE_DNS" --output json <<<"$(daemon_set "${deployment#* }")" | apply_objects
+  kubectl patch --local --filename - --patch "$NODE_DNS" --output json <<<"$(daemon_set "${deployment#* }")" | apply_objects --force-conflicts
   prefer_own_node
 }
 

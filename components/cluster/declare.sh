@@ -9,7 +9,7 @@ main() {
   wait_for_api
   refuse_other_networks
   phase "declaring the sizes of its pools"
-  kubectl apply --server-side --field-manager pulumi-kubeadm --filename - >/dev/null <<RECORD
+  apply_objects <<RECORD
 apiVersion: v1
 kind: ConfigMap
 metadata:

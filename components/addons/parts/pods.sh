@@ -1,10 +1,5 @@
 #!/usr/bin/env bash
-# Applies objects of an addon, and says how its pods are.
-
-# Of the manifest on its stdin.
-apply_objects() {
-  kubectl apply --server-side --field-manager pulumi-kubeadm --force-conflicts --filename - >/dev/null
-}
+# Says how the pods of an addon are.
 
 # Without a pod network of ours no node is Ready until the user's own is there, which nothing here waits for.
 has_ready_node() {

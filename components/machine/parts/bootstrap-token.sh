@@ -5,7 +5,7 @@
 # mint_token ID SECRET DESCRIPTION [LABEL]: a token that joins nodes, and ends by itself. The label is "key: value".
 mint_token() {
   local labels=${4:+$'\n  labels:\n    '$4}
-  kubectl apply --server-side --field-manager pulumi-kubeadm --filename - >/dev/null <<SECRET
+  kubectl apply --server-side --field-manager pulumi-kubeadm --validate=false --filename - >/dev/null <<SECRET
 apiVersion: v1
 kind: Secret
 metadata:

@@ -31,6 +31,12 @@ kubectl() {
   return "$status"
 }
 
+# apply_objects [FLAG...]: of the manifest on its stdin. The API server refuses unknown fields in any case, and kubectl would
+# fetch the schema of the API to find that out.
+apply_objects() {
+  kubectl apply --server-side --field-manager pulumi-kubeadm --validate=false "$@" --filename - >/dev/null
+}
+
 # A kubelet that starts without an API server needs two minutes before it starts one; with certificates that have ended, for
 # example, all of them do.
 wait_for_api() {

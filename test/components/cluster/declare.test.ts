@@ -20,7 +20,7 @@ describe("declare.sh", () => {
             [
                 "get --raw /readyz",
                 "get configmap kubeadm-config --output jsonpath={.data.ClusterConfiguration}",
-                "apply --server-side --field-manager pulumi-kubeadm --filename -",
+                "apply --server-side --field-manager pulumi-kubeadm --validate=false --filename -",
             ],
         );
         assert.match(

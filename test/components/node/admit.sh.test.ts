@@ -40,7 +40,9 @@ describe("admit.sh", () => {
             run.stdout,
             "control-plane-2: waiting until no other control plane joins\ncontrol-plane-2: admitting it for 60 minutes\n",
         );
-        assert.deepEqual(changesOf(node), ["apply --server-side --field-manager pulumi-kubeadm --filename -"]);
+        assert.deepEqual(changesOf(node), [
+            "apply --server-side --field-manager pulumi-kubeadm --validate=false --filename -",
+        ]);
     });
 
     it("makes a token that joins nodes, and ends by itself", () => {
@@ -96,7 +98,9 @@ describe("admit.sh", () => {
             run.stdout,
             "control-plane-2: waiting until no other control plane joins\ncontrol-plane-2: admitting it for 60 minutes\n",
         );
-        assert.deepEqual(changesOf(node), ["apply --server-side --field-manager pulumi-kubeadm --filename -"]);
+        assert.deepEqual(changesOf(node), [
+            "apply --server-side --field-manager pulumi-kubeadm --validate=false --filename -",
+        ]);
     });
 
     it("gives a node no other token", () => {
@@ -123,7 +127,7 @@ describe("admit.sh", () => {
         assert.deepEqual(changesOf(node), [
             "delete node control-plane-2",
             `--namespace kube-system exec etcd-control-plane-3 -- etcdctl ${etcdFlags} member remove 2222`,
-            "apply --server-side --field-manager pulumi-kubeadm --filename -",
+            "apply --server-side --field-manager pulumi-kubeadm --validate=false --filename -",
         ]);
         // In its pod etcdctl would be asked for, though nobody answers.
         assert.equal(
@@ -234,9 +238,8 @@ describe("admit.sh", () => {
     it("does not admit a control plane while a member of etcd is lost", () => {
         node.stub("kubectl", {
             "get pods": "echo etcd-control-plane-1",
-            "member list":
-                "echo '3333, started, control-plane-3, https://10.0.0.13:2380, https://10.0.0.13:2379, false'",
-            "endpoint health --endpoints https://10.0.0.13:2379": "echo 10.0.0.13:2379 is unhealthy; exit 1",
+            "member list": `echo '${member(1)}'; echo '${member(3)}'`,
+            "endpoint health": "echo 10.0.0.13:2379 is unhealthy; exit 1",
         });
 
         const run = node.run(admit, values);
@@ -244,6 +247,29 @@ describe("admit.sh", () => {
         assert.equal(run.status, 97);
         assert.match(run.stderr, /still joining: 10\.0\.0\.13:2379 is unhealthy\n/);
         assert.deepEqual(changesOf(node), []);
+    });
+
+    [
+        { title: "an only member, which has answered", members: [1], asked: [] },
+        { title: "all others but the one that it saw become a voter", members: [1, 3, 4], asked: [1, 4] },
+    ].forEach(({ title, members, asked }) => {
+        it(`asks for the health of ${asked.length === 0 ? "none beside " : ""}${title}`, () => {
+            const isLearner = `[[ $(grep -c 'get secrets' "$LOG/calls") == 1 ]] && echo true || echo false`;
+            const lines = members.map((number) => member(number, number === 3 ? `$(${isLearner})` : "false"));
+            node.stub("kubectl", {
+                "get pods": "echo etcd-control-plane-1",
+                "get secrets": members.includes(3) ? "echo control-plane-3" : "true",
+                "member list": lines.map((line) => `echo "${line}"`).join("; "),
+            });
+
+            const run = node.run(admit, values);
+
+            assert.equal(run.status, 0, run.stderr);
+            assert.deepEqual(
+                node.calls("kubectl").flatMap((line) => /health --endpoints (.*)/.exec(line)?.[1]?.split(",") ?? []),
+                asked.map((number) => `https://10.0.0.1${number}:2379`),
+            );
+        });
     });
 
     const turns: readonly { title: string; tokens: string; members: readonly string[]; goes: boolean }[] = [
@@ -336,6 +362,12 @@ const memberList = `cat <<'LIST'
 2222, started, control-plane-2, https://10.0.0.12:2380, https://10.0.0.12:2379, false
 LIST
 `;
+
+/** The line of etcd's list for the control plane with this number. */
+function member(number: number, isLearner = "false"): string {
+    const address = `https://10.0.0.1${number}`;
+    return `${number}a, started, control-plane-${number}, ${address}:2380, ${address}:2379, ${isLearner}`;
+}
 
 /** What kubectl was told to change, without its constant flags and with the machine's own paths. */
 function changesOf(node: FakeNode): string[] {

@@ -170,7 +170,7 @@ describe("the eviction of a control plane", () => {
         assert.deepEqual(changesOf(node), [
             "annotate --overwrite node control-plane-2 pulumi-kubeadm/drained=leaving",
             "drain control-plane-2 --ignore-daemonsets --delete-emptydir-data --force --timeout 30s",
-            "apply --server-side --field-manager pulumi-kubeadm --filename -",
+            "apply --server-side --field-manager pulumi-kubeadm --validate=false --filename -",
             "delete node control-plane-2 --ignore-not-found",
             "delete pod etcd-control-plane-2 kube-apiserver-control-plane-2 --ignore-not-found --force --grace-period 0",
             "move-leader 3333 --endpoints https://10.0.0.12:2379",
@@ -244,7 +244,7 @@ describe("a member of etcd that is to go", () => {
 
 describe("the eviction of a worker", () => {
     const leaving = [
-        "apply --server-side --field-manager pulumi-kubeadm --filename -",
+        "apply --server-side --field-manager pulumi-kubeadm --validate=false --filename -",
         "delete node worker-1 --ignore-not-found",
         "delete secret bootstrap-token-abcdef --ignore-not-found",
     ];

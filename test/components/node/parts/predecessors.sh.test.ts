@@ -18,7 +18,7 @@ const values = {
     ADMISSION: "2026-11-21T08:00:00Z",
 };
 const others = ["control-plane-2-ia", "control-plane-3-ib"];
-const admission = "apply --server-side --field-manager pulumi-kubeadm --filename -";
+const admission = "apply --server-side --field-manager pulumi-kubeadm --validate=false --filename -";
 
 /** A cluster while a machine comes in the place of another one. */
 interface Cluster {
