@@ -239,7 +239,8 @@ describe("admit.sh", () => {
         node.stub("kubectl", {
             "get pods": "echo etcd-control-plane-1",
             "member list": `echo '${member(1)}'; echo '${member(3)}'`,
-            "endpoint health": "echo 10.0.0.13:2379 is unhealthy; exit 1",
+            "endpoint health --endpoints https://10.0.0.11:2379,https://10.0.0.13:2379":
+                "echo 10.0.0.13:2379 is unhealthy; exit 1",
         });
 
         const run = node.run(admit, values);
