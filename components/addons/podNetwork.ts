@@ -15,7 +15,7 @@ export interface PodNetworkArgs extends CiliumArgs {
 export interface PodNetwork {
     /** What nodes need before they join. */
     readonly beforeNodes: readonly pulumi.Resource[];
-    /** Declares the steps that wait until all nodes are members. */
+    /** Declares the steps that no node waits for. In a cluster that runs they wait until all nodes are members. */
     afterNodes(members: readonly pulumi.Resource[]): void;
 }
 
