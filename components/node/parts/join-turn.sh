@@ -16,14 +16,14 @@ wait_for_turn() {
 # Each look starts a process in a pod of etcd, and takes processor time from the join that it waits for.
 begin_turn() {
   in_turn nobody_joins && return
-  sleep 2
+  sleep 1
   return 1
 }
 
 # No control plane has a token and is not a voter yet. And no other member is lost: etcd takes no new one beside it, and kubeadm
 # would go on asking it after it has left. What an interrupted join has left of its own, the next one takes away.
 nobody_joins() {
-  local tokens members name asked
+  local tokens members name
   tokens=$(admitted) || return 1
   members=$(etcdctl member list) || return 1
   while IFS=$'\t' read -r name _; do
@@ -33,16 +33,7 @@ nobody_joins() {
       return 1
     fi
   done <<<"$tokens"
-  asked=$(voters_to_ask <<<"$members" | paste -sd,)
-  # An only one has just given the list.
-  [[ $asked != *,* ]] || are_healthy "$asked"
-}
-
-# Their client URLs. One that was on its way at the last look has just become a voter, so it is alive. It takes no calls for
-# 7 s, which kubeadm waits for when it has made its certificates.
-voters_to_ask() {
-  LAST_SEEN=${LAST_SEEN:-} awk -F', ' -v own="https://$ADDRESS:2380" \
-    '$4 != own && $6 == "false" && $3 " is on its way" != ENVIRON["LAST_SEEN"] {print $5}'
+  are_healthy "$(awk -F', ' -v own="https://$ADDRESS:2380" '$4 != own && $6 == "false" {print $5}' <<<"$members" | paste -sd,)"
 }
 
 # The machine that each token is for, and its Secret.

@@ -238,9 +238,9 @@ describe("admit.sh", () => {
     it("does not admit a control plane while a member of etcd is lost", () => {
         node.stub("kubectl", {
             "get pods": "echo etcd-control-plane-1",
-            "member list": `echo '${member(1)}'; echo '${member(3)}'`,
-            "endpoint health --endpoints https://10.0.0.11:2379,https://10.0.0.13:2379":
-                "echo 10.0.0.13:2379 is unhealthy; exit 1",
+            "member list":
+                "echo '3333, started, control-plane-3, https://10.0.0.13:2380, https://10.0.0.13:2379, false'",
+            "endpoint health --endpoints https://10.0.0.13:2379": "echo 10.0.0.13:2379 is unhealthy; exit 1",
         });
 
         const run = node.run(admit, values);
@@ -248,29 +248,6 @@ describe("admit.sh", () => {
         assert.equal(run.status, 97);
         assert.match(run.stderr, /still joining: 10\.0\.0\.13:2379 is unhealthy\n/);
         assert.deepEqual(changesOf(node), []);
-    });
-
-    [
-        { title: "an only member, which has answered", members: [1], asked: [] },
-        { title: "all others but the one that it saw become a voter", members: [1, 3, 4], asked: [1, 4] },
-    ].forEach(({ title, members, asked }) => {
-        it(`asks for the health of ${asked.length === 0 ? "none beside " : ""}${title}`, () => {
-            const isLearner = `[[ $(grep -c 'get secrets' "$LOG/calls") == 1 ]] && echo true || echo false`;
-            const lines = members.map((number) => member(number, number === 3 ? `$(${isLearner})` : "false"));
-            node.stub("kubectl", {
-                "get pods": "echo etcd-control-plane-1",
-                "get secrets": members.includes(3) ? "echo control-plane-3" : "true",
-                "member list": lines.map((line) => `echo "${line}"`).join("; "),
-            });
-
-            const run = node.run(admit, values);
-
-            assert.equal(run.status, 0, run.stderr);
-            assert.deepEqual(
-                node.calls("kubectl").flatMap((line) => /health --endpoints (.*)/.exec(line)?.[1]?.split(",") ?? []),
-                asked.map((number) => `https://10.0.0.1${number}:2379`),
-            );
-        });
     });
 
     const turns: readonly { title: string; tokens: string; members: readonly string[]; goes: boolean }[] = [
@@ -363,12 +340,6 @@ const memberList = `cat <<'LIST'
 2222, started, control-plane-2, https://10.0.0.12:2380, https://10.0.0.12:2379, false
 LIST
 `;
-
-/** The line of etcd's list for the control plane with this number. */
-function member(number: number, isLearner = "false"): string {
-    const address = `https://10.0.0.1${number}`;
-    return `${number}a, started, control-plane-${number}, ${address}:2380, ${address}:2379, ${isLearner}`;
-}
 
 /** What kubectl was told to change, without its constant flags and with the machine's own paths. */
 function changesOf(node: FakeNode): string[] {
