@@ -64,6 +64,9 @@ function readFlags(): Flags {
         throw new Error(`--only is ${only}; it must be ${Object.keys(inOneCluster).join(" or ")}`);
     }
     const upgradeFrom = typeof from === "string" ? from : undefined;
+    if (only !== undefined && (workers === undefined || upgradeFrom !== undefined)) {
+        throw new Error(`--only is ${only}; it needs --changes-with-workers, and does not go with --upgrade-from`);
+    }
     return { rounds: Number(rounds), upgradeFrom, workers: workers === undefined ? undefined : Number(workers), only };
 }
 
