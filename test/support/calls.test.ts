@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { type Call, firstFailures, sumOf } from "./calls";
 
-const answered = (at: number): Call => ({ at, isAnswered: true });
-const failed = (at: number): Call => ({ at, isAnswered: false });
+const answered = (at: number): Call => ({ began: at, at, isAnswered: true });
+const failed = (at: number): Call => ({ began: at - 400, at, isAnswered: false });
 
 describe("sumOf", () => {
     const cases: { title: string; callers: Call[][]; expected: ReturnType<typeof sumOf> }[] = [
@@ -14,12 +14,12 @@ describe("sumOf", () => {
         {
             title: "a call fails between two that are answered",
             callers: [[answered(100), answered(300), failed(1400), answered(1500), answered(1700)]],
-            expected: { all: 5, failed: 1, lastFailure: 1400, longestGap: { from: 300, to: 1500 } },
+            expected: { all: 5, failed: 1, lastFailure: 1000, longestGap: { from: 300, to: 1500 } },
         },
         {
             title: "the last calls fail",
             callers: [[answered(100), failed(1200), failed(2300)]],
-            expected: { all: 3, failed: 2, lastFailure: 2300, longestGap: { from: 100, to: 2300 } },
+            expected: { all: 3, failed: 2, lastFailure: 1900, longestGap: { from: 100, to: 2300 } },
         },
         {
             title: "one caller has answers while another one has none",
@@ -27,7 +27,7 @@ describe("sumOf", () => {
                 [answered(0), answered(500), answered(1000)],
                 [answered(0), failed(500), answered(1000)],
             ],
-            expected: { all: 6, failed: 1, lastFailure: 500, longestGap: { from: 0, to: 1000 } },
+            expected: { all: 6, failed: 1, lastFailure: 100, longestGap: { from: 0, to: 1000 } },
         },
     ];
 

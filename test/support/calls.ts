@@ -2,8 +2,10 @@ import { lengthOf, type Span } from "./spans";
 
 const namedFailures = 3;
 
-/** One call: when it ended, in milliseconds since some time that is the same for all calls of a caller, and whether it was answered. */
+/** One call. Its times are milliseconds since some time that is the same for all calls of a caller. */
 export interface Call {
+    readonly began: number;
+    /** When it ended. */
     readonly at: number;
     readonly isAnswered: boolean;
 }
@@ -14,7 +16,7 @@ export interface Calls {
     readonly failed: number;
     /** The longest time in which one caller had no answer. */
     readonly longestGap: Span;
-    /** When the last one failed; undefined if none did. */
+    /** When the last one that failed began; undefined if none did. */
     readonly lastFailure: number | undefined;
 }
 
@@ -25,7 +27,7 @@ export function sumOf(callers: readonly (readonly Call[])[]): Calls {
         return ends.slice(1).map(({ at }, index) => ({ from: ends[index]?.at ?? at, to: at }));
     });
     const all = callers.flat();
-    const failures = all.filter(({ isAnswered }) => !isAnswered).map(({ at }) => at);
+    const failures = all.filter(({ isAnswered }) => !isAnswered).map(({ began }) => began);
     return {
         all: all.length,
         failed: failures.length,

@@ -34,9 +34,10 @@ call() { ${asks(`"$WORKLOAD_SERVICE_HOST" ${port}`)}; }
 ask() {
   use=$1; shift
   while true; do
+    read -r began _ </proc/uptime
     if "$@" >/dev/null 2>&1; then answer=answered; else answer=failed; fi
-    read -r uptime _ </proc/uptime
-    echo "$use $answer $uptime"
+    read -r ended _ </proc/uptime
+    echo "$use $answer $began $ended"
     busybox usleep ${1_000_000 / callsPerSecond}
   done
 }
@@ -147,13 +148,18 @@ function callsOf(lines: readonly string[], use: Use): Call[] {
     return lines
         .map((line) => line.split(" "))
         .filter(([kind]) => kind === use)
-        .map(([, answer, seconds]) => ({ at: Number(seconds) * 1000, isAnswered: answer === "answered" }));
+        .map(([, answer, began, ended]) => ({
+            began: Number(began) * 1000,
+            at: Number(ended) * 1000,
+            isAnswered: answer === "answered",
+        }));
 }
 
 function call(url: string): Promise<Call> {
+    const began = now();
     return new Promise((resolve) => {
         const end = (isAnswered: boolean): void => {
-            resolve({ at: now(), isAnswered });
+            resolve({ began, at: now(), isAnswered });
         };
         const request = get(url, { agent: false, timeout: limitSeconds * 1000 }, (response) => {
             response.resume().on("end", () => {

@@ -9,9 +9,9 @@ import { statusOf } from "../../support/status";
 import { answeredWithin, Traffic } from "../../support/traffic";
 import { now, type Use, uses, Workload } from "../../support/workload";
 
-const longestGapSeconds = 5;
-/** kube-proxy writes its rules once a second at most, and a call takes a second to fail. */
-const afterKnownSeconds = 2 + 1 + 1;
+const longestGapSeconds = 3;
+/** kube-proxy writes its rules once a second at most. */
+const afterKnownSeconds = 2;
 const kills = Number(process.env["E2E_KILLS"] ?? "1");
 const columns = ["api", ...uses] as const;
 
@@ -25,7 +25,7 @@ interface Loss {
 interface Kill extends Record<"api" | Use, Loss> {
     /** When no Service led to the node any more, or after the death of another machine the address of the API answered. */
     readonly knownSeconds: number;
-    /** When the last call in the cluster failed. */
+    /** When the last call that failed in the cluster began. */
     readonly missedSeconds: number;
 }
 
@@ -91,7 +91,8 @@ describe("a machine that dies", () => {
 async function costOfKill(cluster: LocalCluster, machine: string): Promise<Kill> {
     const nodes = await cluster.readyNodes();
     const workload = await Workload.start(cluster, nodes);
-    const [traffic, ledger] = await Promise.all([Traffic.start(cluster.api), Ledger.start(cluster.api)]);
+    // With a connection for each call, the handshakes of those that wait fill two cores for seconds when the API is back.
+    const [traffic, ledger] = await Promise.all([Traffic.start(cluster.api.keptAlive()), Ledger.start(cluster.api)]);
     await pause(2000);
     await run("docker", ["kill", cluster.container(machine)]);
     const killed = now();
