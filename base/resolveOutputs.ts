@@ -7,3 +7,12 @@ export function resolveOutputs(value: unknown): Promise<unknown> {
     // `promise` exists at run time but is missing from the SDK's types.
     return (pulumi.output(value) as unknown as { promise(withUnknowns: true): Promise<unknown> }).promise(true);
 }
+
+/** Resolves all Pulumi outputs nested in a value. Throws if one is unknown, because its resource was skipped. */
+export async function resolveKnown<T>(value: pulumi.Input<T>): Promise<pulumi.Unwrap<T>> {
+    const resolved = await resolveOutputs(value);
+    if (pulumi.containsUnknowns(resolved)) {
+        throw new Error("this step needs a resource that failed or was skipped; run pulumi up on the whole stack");
+    }
+    return resolved as pulumi.Unwrap<T>;
+}

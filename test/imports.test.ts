@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 
-const clusterFolders = ["cluster", "node", "etcd", "loadBalancer", "addons", "pki"].map(
+const clusterFolders = ["cluster", "workers", "node", "etcd", "loadBalancer", "addons", "pki"].map(
     (name) => `components/${name}/`,
 );
 /** Each layer imports only itself and the layers after it. A file belongs to the longest entry that matches its path. */

@@ -26,7 +26,7 @@ import { proxyOf } from "../../config/proxy";
  * The version of this program's resource layout in the Pulumi state. Increase it when adding a resource that an older
  * release would delete, so that the older release refuses the stack.
  */
-export const stateFormat = 2;
+export const stateFormat = 3;
 
 /** Configuration keys that can be changed on running nodes. */
 const settingKeys = namesWith(keys, "setting");
@@ -79,6 +79,8 @@ export interface ClusterFacts
     readonly httpProxy?: HttpProxy;
     /** The date on which each node's certificates were last found to need renewal, by node name. */
     readonly renewals: Readonly<Record<string, string>>;
+    /** No worker's serving certificate was issued before this date. Absent without workers. */
+    readonly workerCertificatesIssued?: string;
     /** For each node name, the machine that was allowed to join under that name. Set when the update completes. */
     readonly admissions?: Readonly<Record<string, Admission>>;
     /** Kubelet settings by pool name, for the pools that have their own. */
@@ -99,7 +101,10 @@ export interface ClusterFacts
 }
 
 /** The fields that depend on the previous `pulumi up`, and not on the configuration alone. */
-export type CarriedOverFacts = Pick<ClusterFacts, "renewals" | "generations" | "restore" | "hosts">;
+export type CarriedOverFacts = Pick<
+    ClusterFacts,
+    "renewals" | "workerCertificatesIssued" | "generations" | "restore" | "hosts"
+>;
 
 /** Builds the stack output `facts` from the config. `controlPlaneEndpoint` is the address that the nodes use. */
 export function facts(config: ClusterConfig, controlPlaneEndpoint: string, remembered: CarriedOverFacts): ClusterFacts {
@@ -188,7 +193,7 @@ function isFacts(value: unknown): value is ClusterFacts {
     }
     const given = new Map<string, unknown>(Object.entries(value));
     return (
-        [1, stateFormat].some((format) => given.get("schema") === format) &&
+        [1, 2, stateFormat].some((format) => given.get("schema") === format) &&
         typeof given.get("settings") === "object" &&
         requiredStringFields.every((key) => typeof given.get(key) === "string") &&
         ["controlPlaneNodes", "workerNodes"].every((key) => Array.isArray(given.get(key)))

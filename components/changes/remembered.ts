@@ -4,7 +4,7 @@ import type { ClusterConfig } from "../../config/clusterConfig";
 import { etcdNames } from "../../config/rules/etcd";
 import { nodeNames } from "../../config/rules/nodes";
 import type { ClusterFacts, CarriedOverFacts } from "./clusterFacts";
-import { renewals } from "./renewals";
+import { issueDate, renewals } from "./renewals";
 import { generationsAfter } from "./replacements";
 import { neverRestored, restoreAfter } from "./restores";
 
@@ -33,6 +33,9 @@ export function carryOverFacts(
     const machines = [...etcdNames(config), ...nodes, ...platform.machinesInFront(config)];
     return {
         renewals: renewals(before?.renewals ?? {}, certificatesEnd, { today, days }),
+        ...(workers.length === 0
+            ? {}
+            : { workerCertificatesIssued: issueDate(before?.workerCertificatesIssued, { today, days }) }),
         // Ignore the `replace` list until the first `pulumi up` has completed. Before that, the machine to be replaced
         // might hold the only copy of the etcd data.
         generations: before === undefined ? {} : generationsAfter(before, { nodes: machines, replace: config.replace }),

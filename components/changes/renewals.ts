@@ -1,3 +1,5 @@
+import { leafValidityHours } from "../pki/certificates";
+
 /**
  * For each node, the date on which its certificates were last found to need renewal: today if they expire within
  * `days`, otherwise the recorded date. A new date triggers the renewal.
@@ -15,4 +17,13 @@ export function renewals(
         return day === undefined ? [] : [[node, day]];
     });
     return Object.fromEntries(found);
+}
+
+/** The issue date of the workers' serving certificates after this update: today if they expire within `days`. */
+export function issueDate(
+    before: string | undefined,
+    { today, days }: { readonly today: string; readonly days: number },
+): string {
+    const hoursUsed = (Date.parse(today) - Date.parse(before ?? "")) / 3_600_000;
+    return before !== undefined && hoursUsed + days * 24 < leafValidityHours ? before : today;
 }

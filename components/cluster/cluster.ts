@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { poolOf, poolsOf } from "../../config/pools";
+import { poolsOf } from "../../config/pools";
 import { customNames } from "../../config/rules/customNames";
 import { LoadBalancer } from "../loadBalancer/loadBalancer";
 import { installOnAdmin } from "../machine/installOnAdmin";
@@ -12,11 +12,10 @@ import { Pki } from "../pki/pki";
 import { declareSize, installKubectl, upgradeGate } from "./adminSteps";
 import { clusterAddons } from "./clusterAddons";
 import type { ClusterArgs, PhaseArgs } from "./clusterArgs";
-import { certificatesEnd, type NodeFacts, nodeFacts, sshCommands } from "./clusterOutputs";
+import { admissionsOf, certificatesEnd, type NodeFacts, nodeFacts, sshCommands } from "./clusterOutputs";
 import { encryptSecrets } from "./encryptSecrets";
 import { initialize } from "./initialize";
 import { joinAll } from "./joinAll";
-import type { LaneNode } from "./lanes";
 import { removalMarker } from "./restore";
 import { uploadSnapshots } from "./uploadSnapshots";
 
@@ -76,7 +75,8 @@ export class Cluster extends pulumi.ComponentResource {
         const markerDependencies = exists ? [] : platform.machines.map(({ resource }) => resource);
         const marker = removalMarker(`${name}-evictions`, args.data, markerDependencies, child);
         const kubectl = installOnAdmin(`${name}-kubectl`, installKubectl, context, child);
-        const { nodes, etcd, record, isUpToDate } = initialize(phase, marker);
+        const initialized = initialize(phase, marker);
+        const { controlPlanes, etcd, record } = initialized;
 
         const clusterSteps = [record, ...balancers, ...(platform.movingEndpoint ?? []), kubectl];
         const after = (...more: readonly pulumi.Resource[]) => ({ ...child, dependsOn: [...clusterSteps, ...more] });
@@ -84,27 +84,31 @@ export class Cluster extends pulumi.ComponentResource {
         const gate = upgradeGate(`${name}-upgrade-gate`, context, after(...(etcd?.joined ?? [])));
         const runningEtcd = exists ? (etcd?.settle([gate]) ?? []) : [];
         const addons = clusterAddons(phase, clusterSteps);
-        const dependsOn = [...clusterSteps, declared, ...addons.beforeNodes];
-        const lanes = machines.map((machine) => laneOf(machine, args));
-        joinAll(nodes, { lanes, gate, runningEtcd, isUpToDate }, { removalMarker: marker, dependsOn });
+        const dependsOn = [declared, ...addons.beforeNodes];
+        const members = joinAll(phase, initialized, {
+            gate,
+            runningEtcd,
+            removalMarker: marker,
+            clusterSteps,
+            dependsOn,
+        });
 
-        const members = nodes.flatMap(({ member }) => member ?? []);
         addons.afterNodes(members);
-        encryptSecrets(`${name}-secrets`, nodes, context, this);
+        encryptSecrets(`${name}-secrets`, { controlPlanes, members }, context, this);
         platform.makeSelfJoining?.((pool) => userDataOf(pool, context), members);
 
-        this.etcdSnapshotsKey = uploadSnapshots(`${name}-uploads`, { config, platform, pki, nodes }, this);
+        this.etcdSnapshotsKey = uploadSnapshots(`${name}-uploads`, { config, platform, pki, controlPlanes }, this);
         this.kubeconfig = adminKubeconfig(config.clusterName, platform.endpoint.forOperator, pki, "admin");
         this.pki = pki;
         this.stepsKubeconfig = context.adminKubeconfig;
         this.controlPlaneEndpoint = platform.endpoint.forNodes;
         this.caCertificate = pki.ca("kubernetes").certPem;
         this.caCertHash = pki.caCertHash;
-        this.completed = pulumi.all(nodes.map(({ member }) => member?.urn));
-        this.joined = pulumi.all(nodes.map(({ member }) => member?.id));
-        this.admissions = pulumi.all(Object.fromEntries(nodes.map((node) => [node.machine.name, node.admission])));
+        this.completed = pulumi.all(members.map(({ urn }) => urn));
+        this.joined = pulumi.all(members.map(({ id }) => id));
+        this.admissions = admissionsOf(initialized);
         this.nodes = nodeFacts(machines, config.kubernetesVersion);
-        this.certificatesEnd = certificatesEnd(nodes);
+        this.certificatesEnd = certificatesEnd(controlPlanes);
         this.sshCommands = sshCommands(
             [...new Set([platform.admin, ...platform.loadBalancers, ...platform.machines])],
             platform,
@@ -129,9 +133,4 @@ function loadBalancers({ name, parent, config, platform, machines, context }: Ph
 
 function named(machine: Machine, nodeName: string | undefined): Machine {
     return nodeName === undefined ? machine : { ...machine, nodeName: pulumi.output(nodeName) };
-}
-
-function laneOf({ name, pool }: Machine, { config, knownNodes }: ClusterArgs): LaneNode {
-    const maxUnavailable = poolOf(config, name)?.maxUnavailable ?? 1;
-    return { name, lane: pool, maxUnavailable, isKnown: knownNodes.includes(name) };
 }

@@ -17,6 +17,8 @@ export interface ClusterArgs extends RestoreSource {
     readonly knownNodes: readonly string[];
     /** The date on which each node's certificates were last found to need renewal, by node name. */
     readonly renewals: Readonly<Record<string, string>>;
+    /** A new date renews the serving certificates of all workers. */
+    readonly workerCertificatesIssued?: string | undefined;
     /** Which machine ran each node after the last completed `pulumi up`, by node name. */
     readonly admissions: Readonly<Record<string, Admission>>;
     /** Version of the Secrets encryption key that all API servers have when `pulumi up` starts. @default 0 */

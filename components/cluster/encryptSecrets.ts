@@ -12,14 +12,16 @@ const script = new Script("components/cluster/rewrite-secrets.sh", "kubectl.sh")
  */
 export function encryptSecrets(
     name: string,
-    nodes: readonly Node[],
+    {
+        controlPlanes,
+        members,
+    }: { readonly controlPlanes: readonly Node[]; readonly members: readonly pulumi.Resource[] },
     { admin, adminKubeconfig, origin, encryptionKeyVersion }: NodeContext,
     parent: pulumi.Resource,
 ): void {
     if (encryptionKeyVersion === 0) {
         return;
     }
-    const controlPlanes = nodes.filter(({ machine }) => machine.role === "control-plane");
     const reading = controlPlanes.flatMap(({ member }) => member ?? []);
     new RemoteScript(
         name,
@@ -32,6 +34,6 @@ export function encryptSecrets(
             onUpdate: "run",
         },
         // Wait for the workers too: admission webhooks for Secrets may run on them.
-        { parent, dependsOn: nodes.flatMap((node) => [...node.encrypt(reading), node.member ?? []].flat()) },
+        { parent, dependsOn: [...controlPlanes.flatMap((node) => node.encrypt(reading)), ...members] },
     );
 }

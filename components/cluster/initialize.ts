@@ -1,17 +1,25 @@
 import * as pulumi from "@pulumi/pulumi";
-import { poolOf } from "../../config/pools";
+import pLimit from "p-limit";
+import { poolOf, poolsOf } from "../../config/pools";
 import { nodeSettings } from "../../config/rules/nodes";
 import { Etcd } from "../etcd/etcd";
 import { sendSnapshot } from "../etcd/sendSnapshot";
 import { type Machine, resourceNameOf } from "../machine/machine";
+import { StepServer } from "../machine/stepServer";
 import { admissionOf } from "../node/admission";
+import type { NodeArgs } from "../node/context";
 import { Node } from "../node/node";
+import { WorkerPool } from "../workers/workerPool";
 import type { PhaseArgs } from "./clusterArgs";
+
+/** How many workers the program works on at once. Each has at most one SSH connection open. */
+const workersAtOnce = 32;
 
 /** A cluster after `kubeadm init`. */
 export interface Initialized {
     /** The nodes, prepared but with no join steps declared yet. */
-    readonly nodes: readonly Node[];
+    readonly controlPlanes: readonly Node[];
+    readonly pools: readonly WorkerPool[];
     /** External etcd; undefined with stacked etcd. */
     readonly etcd: Etcd | undefined;
     /** The resource that records that `kubeadm init` has run. */
@@ -28,8 +36,12 @@ export function initialize(args: PhaseArgs, removalMarker: pulumi.Resource): Ini
         args.config.etcd === "stacked"
             ? undefined
             : new Etcd(`${name}-etcd`, { ...args, machines: etcdMachines, removalMarker, snapshotName }, { parent });
-    const nodes = machines.map((machine) => createNode(machine, args));
-    const [first] = nodes;
+    const controlPlanes = machines
+        .filter(({ role }) => role === "control-plane")
+        .map((machine) => new Node(resourceNameOf(machine), nodeArgs(machine, args), { parent }));
+    const pools = workerPools(args);
+    const nodes = [...controlPlanes, ...pools.flatMap(({ workers }) => workers)];
+    const [first] = controlPlanes;
     if (first === undefined) {
         throw new pulumi.ResourceError("the platform returned no machines", parent);
     }
@@ -47,35 +59,48 @@ export function initialize(args: PhaseArgs, removalMarker: pulumi.Resource): Ini
         { parent },
     );
     const isUpToDate = exists || pulumi.runtime.isDryRun() ? Promise.resolve(false) : record.ranAsDescribed();
-    return { nodes, etcd, record, isUpToDate };
+    return { controlPlanes, pools, etcd, record, isUpToDate };
 }
 
-function createNode(
+function workerPools(args: PhaseArgs): WorkerPool[] {
+    const { config, machines, context, knownNodes, now, parent, prefix = "" } = args;
+    const shared = {
+        context,
+        knownNodes,
+        now,
+        server: new StepServer(context.pki.caCertHash),
+        slots: pLimit(workersAtOnce),
+    };
+    return poolsOf(config)
+        .filter(({ role, nodes }) => role === "worker" && nodes.length > 0)
+        .map((pool) => {
+            const nodes = machines.filter((each) => each.pool === pool.name).map((each) => nodeArgs(each, args));
+            return new WorkerPool(`${prefix}${pool.name}`, { ...shared, pool, nodes }, { parent });
+        });
+}
+
+function nodeArgs(
     machine: Machine,
-    { config, platform, renewals, admissions, now, keyVersion, context, parent }: PhaseArgs,
-): Node {
+    { config, platform, renewals, workerCertificatesIssued, admissions, now, keyVersion, context }: PhaseArgs,
+): NodeArgs {
     const role = machine.role === "control-plane" ? "control-plane" : "worker";
-    const renewal = renewals[machine.name] ?? "";
+    const renewal = (role === "worker" ? workerCertificatesIssued : renewals[machine.name]) ?? "";
     const admission = pulumi
         .unsecret(machine.identity)
         .apply((identity) => admissionOf(admissions[machine.name], identity, now, keyVersion));
     const { kubelet, containerd } = poolOf(config, machine.name) ?? { kubelet: {}, containerd: "" };
     const dependsOn = platform.wayToEndpoint;
-    return new Node(
-        resourceNameOf(machine),
-        {
-            machine,
-            role,
-            customName: config.nodes[machine.name]?.name,
-            kubelet,
-            kubeletExtraArgs: context.kubeletFlags[machine.name],
-            containerd,
-            renewal,
-            admission,
-            context,
-            dependsOn,
-            ...nodeSettings(config, machine.name),
-        },
-        { parent },
-    );
+    return {
+        machine,
+        role,
+        customName: config.nodes[machine.name]?.name,
+        kubelet,
+        kubeletExtraArgs: context.kubeletFlags[machine.name],
+        containerd,
+        renewal,
+        admission,
+        context,
+        dependsOn,
+        ...nodeSettings(config, machine.name),
+    };
 }

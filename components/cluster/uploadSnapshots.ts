@@ -11,13 +11,13 @@ interface UploadArgs {
     readonly config: ClusterConfig;
     readonly platform: Platform;
     readonly pki: Pki;
-    readonly nodes: readonly Node[];
+    readonly controlPlanes: readonly Node[];
 }
 
 /** Sets up the upload of etcd snapshots to S3, if configured. Returns the snapshots' encryption key. */
 export function uploadSnapshots(
     name: string,
-    { config, platform, pki, nodes }: UploadArgs,
+    { config, platform, pki, controlPlanes }: UploadArgs,
     parent: pulumi.Resource,
 ): pulumi.Output<string> | undefined {
     const { etcdSnapshots: settings, etcdSnapshotsLogin: login, etcdSnapshotsKey: ownKey } = config;
@@ -27,7 +27,6 @@ export function uploadSnapshots(
     }
     const key = pulumi.secret(pulumi.output(ownKey ?? pki.encryptionSeed.apply(snapshotKey)));
     const withEtcd = config.etcd === "stacked" ? "control-plane" : "etcd";
-    const controlPlanes = nodes.filter(({ machine }) => machine.role === "control-plane");
     const { grants = [], ...defaults } = (endpoint === undefined ? platform.s3 : undefined) ?? {};
     new SnapshotUploads(
         name,

@@ -90,7 +90,9 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
 
     const { origin } = after.restore;
     const data = clusterDataMarker(`${config.clusterName}-data`, asked, opts);
-    const platform = await createPlatform(config, { ...after, exists: before !== undefined, isRestored: asked }, data);
+    const existingResources = new Set(Object.keys(resources).map((urn) => urn.slice(urn.lastIndexOf("::") + 2)));
+    const records = { ...after, exists: before !== undefined, isRestored: asked, existingResources };
+    const platform = await createPlatform(config, records, data);
     const steps = trackSteps();
     const migrations = within !== undefined && before?.schema === 1 ? [rerunWithoutDeleting] : [];
     const cluster = new Cluster(
@@ -102,6 +104,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
             // A restore recreates all machines, so none of them is a running node.
             knownNodes: before === undefined || asked ? [] : knownNodes(before),
             renewals: after.renewals,
+            workerCertificatesIssued: after.workerCertificatesIssued,
             admissions: before?.admissions ?? {},
             keyVersion: keyVersionOf(before === undefined || asked ? after : before),
             keys,

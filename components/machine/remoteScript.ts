@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
 import { type HttpProxy, throughProxy } from "./httpProxy";
 import type { Connection } from "./machine";
+import { ProgramStep } from "./programStep";
 import { type Script, unpack, type Value } from "./script";
 
 /** The inputs of a script, keyed by the variable names that it declares. */
@@ -10,7 +11,8 @@ export type Values = Readonly<Record<string, pulumi.Input<Value>>>;
 
 export interface RemoteScriptArgs {
     readonly connection: Connection;
-    readonly script: Script;
+    /** The script, or a function that builds the compressed stdin from the values. */
+    readonly script: Script | ((values: Readonly<Record<string, Value>>) => string);
     readonly values: Values;
     /** The proxy for the script's downloads. */
     readonly httpProxy?: HttpProxy | undefined;
@@ -39,10 +41,8 @@ export class RemoteScript extends remote.Command {
     private readonly desiredStdin: pulumi.Output<string>;
 
     constructor(name: string, args: RemoteScriptArgs, opts: pulumi.CustomResourceOptions) {
-        const { script, values } = throughProxy(args.httpProxy, args);
-        script.check(Object.keys(values));
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
-        const stdin = pulumi.secret(pulumi.output(values).apply((all) => script.pack(all)));
+        const stdin = pulumi.secret(stdinOf(args));
         super(
             name,
             {
@@ -80,6 +80,20 @@ export class RemoteScript extends remote.Command {
     }
 }
 
+function stdinOf({ script, values, httpProxy }: RemoteScriptArgs): pulumi.Output<string> {
+    if (typeof script === "function") {
+        return pulumi.output(values).apply(script);
+    }
+    const step = throughProxy(httpProxy, { script, values });
+    step.script.check(Object.keys(step.values));
+    return pulumi.output(step.values).apply((all) => step.script.pack(all));
+}
+
+/** Waits for a step, and returns false if it failed or was skipped. */
+export async function succeeds(step: RemoteScript | undefined): Promise<boolean> {
+    return typeof (await resolveOutputs(step?.stdout).catch(() => undefined)) === "string";
+}
+
 /**
  * Detects whether Pulumi skipped any step of a component. Pass `transformation` to the component, then call `allRan`.
  */
@@ -87,10 +101,11 @@ export function trackSteps(): {
     readonly transformation: pulumi.ResourceTransformation;
     readonly allRan: () => Promise<boolean>;
 } {
-    const steps: RemoteScript[] = [];
+    const steps: (RemoteScript | ProgramStep)[] = [];
     return {
         transformation: ({ resource, opts }) => {
-            if (resource instanceof RemoteScript && opts.ignoreChanges?.includes("stdin") !== true) {
+            const isStep = resource instanceof RemoteScript || resource instanceof ProgramStep;
+            if (isStep && opts.ignoreChanges?.includes("stdin") !== true) {
                 steps.push(resource);
             }
             return undefined;
@@ -102,7 +117,8 @@ export function trackSteps(): {
 // The command for an action that does nothing. It must still read stdin, or the command provider reports an error.
 const nothing = "cat >/dev/null";
 
-function commandLine(action: "create" | "update" | "delete", limitSeconds: number): string {
+/** The remote command that runs a packed script from stdin as root. A limit of 0 means no limit. */
+export function commandLine(action: "create" | "update" | "delete", limitSeconds: number): string {
     return `${unpack} | sudo --non-interactive timeout --kill-after=10 ${limitSeconds} bash -s -- ${action}`;
 }
 

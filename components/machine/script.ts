@@ -18,7 +18,7 @@ const sharedParts = join("components", "machine", "parts");
  */
 export class Script {
     readonly name: string;
-    private readonly text: string;
+    readonly text: string;
     private readonly declared: readonly string[];
     private readonly parts: readonly string[];
     private packedText: Uint8Array | undefined;
@@ -119,7 +119,8 @@ function short(text: string): string {
     return text.replaceAll(/ \\\n */g, " ").replaceAll(/^ +|(?<=^(?:}|: .*|readonly .*)\n)\n/gm, "");
 }
 
-function assignments(values: Readonly<Record<string, Value>>): string[] {
+/** One bash assignment for each variable. */
+export function assignments(values: Readonly<Record<string, Value>>): string[] {
     return Object.entries(values).map(([name, value]) => `${name}=${quoteValue(value)}`);
 }
 

@@ -22,87 +22,17 @@ import { type Machine, nodeNameOf } from "../machine/machine";
 import { kubeletCertificate } from "../pki/certificates";
 import { type CertificateAndKey, issue } from "../pki/pki";
 import { RemoteScript } from "../machine/remoteScript";
-import { Script } from "../machine/script";
-
-/** The script that installs the container runtime and Kubernetes on a new machine. */
-export const prepare = new Script(
-    "components/node/prepare.sh",
-    "download.sh",
-    "first-boot.sh",
-    "machine-checks.sh",
-    "preflight.sh",
-    "registry-mirror.sh",
-    "containerd-settings.sh",
-    "containerd.sh",
-    "images.sh",
-    "kubernetes.sh",
-    "credential-provider.sh",
-);
-const prepareControlPlane = prepare.with(
-    "pod-network.sh",
-    "earlier-use.sh",
-    "etcd-tools.sh",
-    "api-server.sh",
-    "certificate-files.sh",
-    "ended-certificates.sh",
-);
-const prepareWorker = prepare.with("pod-network.sh", "earlier-use.sh");
-const init = new Script(
-    "components/node/init.sh",
-    "kubeadm.sh",
-    "proxy.sh",
-    "kube-proxy.sh",
-    "records.sh",
-    "restore.sh",
-    "own-node.sh",
-);
-// Each kind of node gets only the function libraries that it needs. A change to control plane or etcd code then does
-// not rerun the scripts of other nodes.
-const admit = new Script(
-    "components/node/admit.sh",
-    "kubectl.sh",
-    "bootstrap-token.sh",
-    "drained.sh",
-    "empty-node.sh",
-    "turn.sh",
-    "evict.sh",
-    "place.sh",
-);
-const admitMember = admit.with("etcdctl.sh", "etcd-members.sh", "predecessors.sh", "join-turn.sh");
-export const join = new Script("components/node/join.sh", "kubeadm.sh");
-const joinMember = join.with("proxy.sh", "wake-kubelet.sh", "etcdctl.sh", "etcd-members.sh", "own-node.sh");
-const joinControlPlane = join.with("proxy.sh", "wake-kubelet.sh", "own-node.sh");
-const joinWorker = join.with("own-node.sh");
-const drain = new Script("components/node/drain.sh", "kubectl.sh", "drained.sh", "empty-node.sh", "turn.sh");
-const settleWorker = new Script(
-    "components/node/settle.sh",
-    "download.sh",
-    "registry-mirror.sh",
-    "containerd-settings.sh",
-    "containerd.sh",
-    "images.sh",
-    "kubernetes.sh",
-    "kubeadm.sh",
-    "kubelet.sh",
-    "proxy.sh",
-    "drift.sh",
-);
-const settleControlPlane = settleWorker.with(
-    "kube-proxy.sh",
-    "static-pods.sh",
-    "static-pod.sh",
-    "api-server.sh",
-    "component-health.sh",
-    "certificate-files.sh",
-    "certificates.sh",
-    "etcd-tools.sh",
-    "timer.sh",
-    "backup.sh",
-    "control-plane.sh",
-    "other-control-planes.sh",
-    "records.sh",
-);
-const membership = new Script("components/node/membership.sh", "kubectl.sh", "drained.sh");
+import {
+    admit,
+    admitMember,
+    drain,
+    init,
+    joinControlPlane,
+    joinMember,
+    membership,
+    prepareControlPlane,
+    settleControlPlane,
+} from "./scripts";
 
 /** The arguments of `kubeadm init`. */
 export interface InitArgs {
@@ -123,7 +53,7 @@ export interface JoinArgs {
 }
 
 /**
- * A machine that becomes a node. The component's inputs describe the node, so that a preview shows changes field by
+ * A control plane node. The component's inputs describe the node, so that a preview shows changes field by
  * field.
  */
 export class Node extends pulumi.ComponentResource {
@@ -148,7 +78,7 @@ export class Node extends pulumi.ComponentResource {
     ) {
         super("kubeadm:index:Node", name, describe(args), opts);
         this.args = needsServingCertificate(args) ? { ...args, serving: this.issueServingCertificate(args) } : args;
-        const script = args.role === "worker" ? prepareWorker : prepareControlPlane;
+        const script = prepareControlPlane;
         const values = { ...prepareValues(args), ...podNetworkValues(args) };
         this.prepared = new RemoteScript(
             `${name}-prepare`,
@@ -210,7 +140,7 @@ export class Node extends pulumi.ComponentResource {
             `${this.name}-join`,
             {
                 ...this.onMachine("nothing"),
-                script: this.joinScript,
+                script: hasEtcd(this.args) ? joinMember : joinControlPlane,
                 values: joinValues(this.args, token),
                 limitSeconds: 1500,
             },
@@ -230,7 +160,7 @@ export class Node extends pulumi.ComponentResource {
             `${this.name}-settle`,
             {
                 ...this.onMachine("run"),
-                script: this.args.role === "worker" ? settleWorker : settleControlPlane,
+                script: settleControlPlane,
                 values: settleValues(this.args),
                 httpProxy: this.args.context.httpProxy,
                 limitSeconds: 3000,
@@ -267,20 +197,10 @@ export class Node extends pulumi.ComponentResource {
         return this.args.admission;
     }
 
-    /**
-     * The earliest expiry date of the node's kubeadm certificates, such as `2027-11-21`; empty on a worker, which has
-     * none.
-     */
+    /** The earliest expiry date of the node's kubeadm certificates, such as `2027-11-21`. */
     get certificatesEnd(): pulumi.Output<string> {
         const stdout = this.settled?.stdout ?? pulumi.output("");
         return pulumi.unsecret(stdout).apply((text) => /^certificates end (\S+)$/m.exec(text)?.[1] ?? "");
-    }
-
-    private get joinScript(): Script {
-        if (hasEtcd(this.args)) {
-            return joinMember;
-        }
-        return this.args.role === "worker" ? joinWorker : joinControlPlane;
     }
 
     private issueServingCertificate({

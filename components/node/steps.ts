@@ -5,7 +5,7 @@ import { goBoolean } from "../../config/values/goSyntax";
 import { hostFolder } from "../../config/staticPodFiles";
 import { backupValues, noBackup } from "../etcd/backup";
 import { containerdValues, loginSettings, proxyEnvironment } from "./containerd";
-import { joinConfiguration, kubeletArgList } from "./kubeadmConfig";
+import { type Discovery, joinConfiguration, kubeletArgList } from "./kubeadmConfig";
 import { type JoiningArgs, type NodeArgs, type NodeContext, resolvConfOf } from "./context";
 import { downloadValues } from "../machine/downloads";
 import { certSANs, clusterDocument, initDocuments, joinDocument, patchesFolder, registration } from "./documents";
@@ -183,21 +183,24 @@ export function admitValues(args: NodeArgs, token: pulumi.Output<string>): Value
     };
 }
 
+/** The token and the CA hash with which a joining node and the cluster authenticate each other. */
+export function discovery(
+    { endpoint, pki }: JoiningArgs["context"],
+    token: pulumi.Output<string>,
+): pulumi.Output<Discovery> {
+    return pulumi.all([endpoint, pki.caCertHash, token]).apply(([{ forNodes }, caCertHash, text]) => ({
+        token: `${text.slice(0, tokenIdLength)}.${text.slice(tokenIdLength)}`,
+        apiServerEndpoint: forNodes,
+        caCertHashes: [caCertHash],
+    }));
+}
+
 /** Variables for join.sh. */
 export function joinValues(args: JoiningArgs, token: pulumi.Output<string>): Values {
     const { machine, role, context } = args;
     const config = pulumi
-        .all([registration(args), context.endpoint, context.pki.caCertHash, token])
-        .apply(([node, endpoint, caCertHash, text]) =>
-            joinConfiguration(
-                { ...node, role },
-                {
-                    token: `${text.slice(0, tokenIdLength)}.${text.slice(tokenIdLength)}`,
-                    apiServerEndpoint: endpoint.forNodes,
-                    caCertHashes: [caCertHash],
-                },
-            ),
-        );
+        .all([registration(args), discovery(context, token)])
+        .apply(([node, bootstrapToken]) => joinConfiguration({ ...node, role }, bootstrapToken));
     return {
         NODE: nodeNameOf(machine),
         ADDRESS: machine.address,

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { mergeSettings } from "./componentConfig";
-import { join as joinScript, prepare as prepareScript } from "./node";
+import { join as joinScript, prepare as prepareScript } from "./scripts";
 import type { JoiningArgs, JoiningContext } from "./context";
 import { joinValues, prepareValues } from "./steps";
 import { type Sysctls, sysctlScripts } from "./sysctls";

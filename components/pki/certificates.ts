@@ -41,7 +41,7 @@ export interface Leaf {
 }
 
 /** The validity of the leaf certificates that `pulumi up` renews: one year. */
-const leafValidityHours = 365 * day;
+export const leafValidityHours = 365 * day;
 
 /**
  * The client certificate in the user's kubeconfig. Its group gets admin rights from a kubeadm ClusterRoleBinding, so

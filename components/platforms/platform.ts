@@ -67,6 +67,8 @@ export interface MachineRecords {
     readonly exists?: boolean;
     /** Whether this `pulumi up` rebuilds the cluster from an etcd snapshot. @default false */
     readonly isRestored?: boolean;
+    /** The names of the resources in the Pulumi state. @default none */
+    readonly existingResources?: ReadonlySet<string>;
 }
 
 /** The machines, endpoint and settings that a platform provides to the cluster. */

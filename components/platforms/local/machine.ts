@@ -1,14 +1,15 @@
+import type { local } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { PrivateKey } from "@pulumi/tls";
 import type { MachineSize } from "../../../config/pools";
-import { LocalScript } from "../../machine/localScript";
+import { LocalScript, type LocalScriptArgs } from "../../machine/localScript";
 import { Script } from "../../machine/script";
 import type { Connection, Machine, Role } from "../../machine/machine";
 
 const localMachine = new Script("components/platforms/local/local-machine.sh");
 
 /** The image that `npm start` builds. */
-const machineImage = "pulumi-kubeadm/machine:bookworm";
+export const machineImage = "pulumi-kubeadm/machine:bookworm";
 
 /** The desired state of a local machine. */
 export interface LocalMachineSpec {
@@ -45,51 +46,61 @@ export class LocalMachine extends pulumi.ComponentResource {
     readonly machine: Machine;
 
     constructor(name: string, args: LocalMachineArgs, opts: pulumi.ComponentResourceOptions) {
-        const { spec, publish } = args;
         super("kubeadm:platforms:LocalMachine", name, describe(args), opts);
 
         const hostKey = new PrivateKey(`${name}-host-key`, { algorithm: "ED25519" }, { parent: this });
-        const container = new LocalScript(
-            name,
-            {
-                script: localMachine,
-                values: {
-                    NODE: spec.name,
-                    CLUSTER: args.clusterName,
-                    ADDRESS: spec.address,
-                    IMAGE: machineImage,
-                    PUBLISH: publish,
-                    CPUS: spec.size.cpus ?? "",
-                    MEMORY_MEBIBYTES: spec.size.memoryMebibytes ?? "",
-                    HOST_KEY: hostKey.privateKeyOpenssh,
-                    AUTHORIZED_KEY: args.login.publicKeyOpenssh,
-                },
-                triggers: [
-                    spec.address,
-                    publish,
-                    ...Object.entries(replacementInputs(spec)).map((entry) => entry.join(" ")),
-                ],
-            },
-            { parent: this, dependsOn: args.dependsOn },
-        );
-        this.machine = {
-            name: spec.name,
-            role: spec.role,
-            pool: spec.pool,
-            connection: {
-                host: spec.address,
-                user: "admin",
-                privateKey: args.login.privateKeyOpenssh,
-                hostKey: hostKey.publicKeyOpenssh.apply((key) => key.trim()),
-                dialErrorLimit: 20,
-                ...args.way,
-            },
-            address: pulumi.output(spec.address),
-            identity: container.stdout,
-            resource: container,
-        };
+        const container = new LocalScript(name, containerOf(args, hostKey.privateKeyOpenssh), {
+            parent: this,
+            dependsOn: args.dependsOn,
+        });
+        this.machine = machineOf(args, hostKey.publicKeyOpenssh, container);
         this.registerOutputs();
     }
+}
+
+/** The script that creates a machine's container, with its variables and the values whose change recreates it. */
+export function containerOf(
+    { spec, publish, clusterName, login }: LocalMachineArgs,
+    privateHostKey: pulumi.Output<string>,
+): LocalScriptArgs {
+    return {
+        script: localMachine,
+        values: {
+            NODE: spec.name,
+            CLUSTER: clusterName,
+            ADDRESS: spec.address,
+            IMAGE: machineImage,
+            PUBLISH: publish,
+            CPUS: spec.size.cpus ?? "",
+            MEMORY_MEBIBYTES: spec.size.memoryMebibytes ?? "",
+            HOST_KEY: privateHostKey,
+            AUTHORIZED_KEY: login.publicKeyOpenssh,
+        },
+        triggers: [spec.address, publish, ...Object.entries(replacementInputs(spec)).map((entry) => entry.join(" "))],
+    };
+}
+
+export function machineOf(
+    { spec, login, way }: LocalMachineArgs,
+    publicHostKey: pulumi.Output<string>,
+    container: local.Command,
+): Machine {
+    return {
+        name: spec.name,
+        role: spec.role,
+        pool: spec.pool,
+        connection: {
+            host: spec.address,
+            user: "admin",
+            privateKey: login.privateKeyOpenssh,
+            hostKey: publicHostKey.apply((key) => key.trim()),
+            dialErrorLimit: 20,
+            ...way,
+        },
+        address: pulumi.output(spec.address),
+        identity: container.stdout,
+        resource: container,
+    };
 }
 
 /** The machine's properties as shown in a preview. */

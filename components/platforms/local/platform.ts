@@ -11,6 +11,7 @@ import { localAddress, pairAddress } from "./addresses";
 import { LocalMachine, type LocalMachineArgs, type LocalMachineSpec } from "./machine";
 import type { Endpoint, MachineRecords, Platform } from "../platform";
 import { knownHosts, type Machine, sshPort } from "../../machine/machine";
+import { WorkerMachines } from "./workerMachines";
 import { VirtualAddress } from "../virtualAddress";
 
 const localNetwork = new Script("components/platforms/local/local-network.sh");
@@ -34,7 +35,7 @@ export const kubeProxyInContainer = { conntrack: { maxPerCore: 0, min: 0 } };
 export function createLocalPlatform(
     config: ClusterConfig,
     controlPlaneEndpoint: string,
-    { hosts, generations, restore }: MachineRecords,
+    { hosts, generations, restore, existingResources = new Set() }: MachineRecords,
     data: pulumi.Resource,
 ): LocalPlatform {
     const nodes = poolsOf(config).flatMap(({ name: pool, role, nodes: names, size }) =>
@@ -66,6 +67,7 @@ export function createLocalPlatform(
         secondLoadBalancer: isPair ? balancer(secondLoadBalancer) : undefined,
         controlPlaneEndpoint,
         origin: restore.origin,
+        existingResources,
         data,
     });
 }
@@ -92,6 +94,8 @@ export interface LocalPlatformArgs {
     readonly origin: string;
     /** A marker resource for the cluster's data, which a restore replaces. The machines depend on it. */
     readonly data: pulumi.Resource;
+    /** The names of the resources in the Pulumi state. */
+    readonly existingResources: ReadonlySet<string>;
 }
 
 /** Machines that are containers on this computer, each with systemd and sshd. */
@@ -126,14 +130,15 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
             { parent: this },
         );
         const login = new tls.PrivateKey(`${name}-login`, { algorithm: "ED25519" }, { parent: this });
-        const { origin, clusterName } = args;
+        const { origin, clusterName, existingResources } = args;
         const dependsOn = [networkStep, args.data];
-        const machine = (spec: Spec, own: Partial<LocalMachineArgs> = {}): Machine =>
-            new LocalMachine(
-                `${name}-${spec.name}`,
-                { spec: { ...spec, origin }, publish: "", way: {}, login, clusterName, dependsOn, ...own },
-                { parent: this },
-            ).machine;
+        const workers = new WorkerMachines(`${name}-workers`, { login, existingResources }, { parent: this });
+        const machine = (spec: Spec, own: Partial<LocalMachineArgs> = {}): Machine => {
+            const all = { spec: { ...spec, origin }, publish: "", way: {}, login, clusterName, dependsOn, ...own };
+            return spec.role === "worker"
+                ? workers.add(`${name}-${spec.name}`, all)
+                : new LocalMachine(`${name}-${spec.name}`, all, { parent: this }).machine;
+        };
 
         // Make the first load balancer depend on the second one's HAProxy and keepalived, so that the first is replaced
         // only while the second serves the API.

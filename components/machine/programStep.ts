@@ -1,0 +1,46 @@
+import { AsyncResource } from "node:async_hooks";
+import { isDeepStrictEqual } from "node:util";
+import { local } from "@pulumi/command";
+import * as pulumi from "@pulumi/pulumi";
+import { resolveOutputs } from "../../base/resolveOutputs";
+import { whileEngineRuns } from "./engineSignal";
+import type { StepServer } from "./stepServer";
+
+export interface ProgramStepArgs extends Pick<local.CommandArgs, "stdin" | "delete" | "logging"> {
+    readonly server: StepServer;
+    /** Values whose change runs the step again. */
+    readonly triggers: readonly pulumi.Input<string>[];
+    /** The step's work. Its result becomes `stdout`. */
+    readonly run: (signal: AbortSignal) => Promise<string>;
+}
+
+/**
+ * A local Command that calls a function of the running program when it is created or replaced. Scripts and secrets that
+ * the function uses are not stored in the Pulumi state. `delete` must be a self-contained shell command, because
+ * `pulumi destroy` does not run the program.
+ */
+export class ProgramStep extends local.Command {
+    private readonly desired: unknown;
+
+    constructor(name: string, args: ProgramStepArgs, opts: pulumi.CustomResourceOptions) {
+        const { server, run, triggers, ...inputs } = args;
+        // Pulumi keeps its settings in the async context, which a socket's callbacks do not inherit.
+        const handler = AsyncResource.bind((stop: AbortController) => whileEngineRuns(run, stop));
+        super(
+            name,
+            { ...inputs, create: server.add(name, handler), triggers: [...triggers], addPreviousOutputInEnv: false },
+            opts,
+        );
+        this.desired = [triggers, inputs.stdin];
+        const finish = (): void => {
+            server.remove(name);
+        };
+        resolveOutputs(this.urn).then(finish, finish);
+    }
+
+    /** Whether the step has run with its current inputs. False if Pulumi skipped it. */
+    async ranAsDescribed(): Promise<boolean> {
+        const ran = await resolveOutputs([this.triggers, this.stdin]).catch(() => undefined);
+        return !pulumi.containsUnknowns(ran) && isDeepStrictEqual(ran, await resolveOutputs(this.desired));
+    }
+}

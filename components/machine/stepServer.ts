@@ -1,0 +1,114 @@
+/*
+ * Lets local Commands call functions of the running program (ADR 32). A Command runs a launcher script, which sends the
+ * function's name over a Unix socket and prints the result. Both files are private and exist only during `pulumi up`.
+ */
+import { createHash } from "node:crypto";
+import { existsSync, lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer, type Socket } from "node:net";
+import { join } from "node:path";
+import * as pulumi from "@pulumi/pulumi";
+import { withoutDependencies } from "../../base/withoutDependencies";
+import { quote } from "./script";
+
+/** Returns the Command's stdout. `stop` is aborted if the Command's process exits first. */
+type Handler = (stop: AbortController) => Promise<string>;
+
+/** The reply is the exit code as one digit, followed by the output. */
+const client = `let reply = "";
+require("net").connect(process.argv[1])
+  .setEncoding("utf8")
+  .on("data", (text) => (reply += text))
+  .on("error", () => {})
+  .on("close", () => {
+    process.exitCode = reply[0] === "0" ? 0 : 1;
+    (process.exitCode ? console.error : console.log)(reply ? reply.slice(1) : "the Pulumi program exited during this step");
+  })
+  .write(process.argv[2] + "\\n");`;
+
+/** macOS limits the path of a socket to 103 bytes. */
+const longestSocketFolder = 70;
+
+/** Serves the functions of one group of steps, until Pulumi has finished with all of them. */
+export class StepServer {
+    private readonly handlers = new Map<string, Handler>();
+    private readonly id: pulumi.Output<string>;
+    private close: (() => void) | undefined;
+
+    /** `scope` is a public value that is unique to the cluster and the same in every update. */
+    constructor(scope: pulumi.Output<string>) {
+        this.id = pulumi.unsecret(withoutDependencies(scope)).apply((text) => {
+            const id = createHash("sha256").update(text).digest("hex").slice(0, 12);
+            if (!pulumi.runtime.isDryRun() && this.handlers.size > 0) {
+                this.close = this.listen(id);
+            }
+            return id;
+        });
+    }
+
+    /** Returns the shell command that calls `handler`. The command is the same on every computer. */
+    add(name: string, handler: Handler): pulumi.Output<string> {
+        this.handlers.set(name, handler);
+        return this.id.apply((id) => `sh "\${TMPDIR:-/tmp}/pulumi-kubeadm-$(id -u)/${id}" ${quote(name)}`);
+    }
+
+    remove(name: string): void {
+        this.handlers.delete(name);
+        if (this.handlers.size === 0) {
+            this.close?.();
+        }
+    }
+
+    private listen(id: string): () => void {
+        const root = (process.env["TMPDIR"] ?? "") || "/tmp";
+        const launcher = join(privateFolder(root), id);
+        const folder = mkdtempSync(
+            join(Buffer.byteLength(root) > longestSocketFolder ? "/tmp" : root, "pulumi-kubeadm."),
+        );
+        const socket = join(folder, "socket");
+        const server = createServer((connection) => {
+            this.serve(connection);
+        });
+        server.listen(socket).unref();
+        const text = `cat >/dev/null\nexec ${[process.execPath, "-e", client, socket].map(quote).join(" ")} "$1"\n`;
+        writeFileSync(launcher, text, { mode: 0o600 });
+        const close = (): void => {
+            process.off("exit", close);
+            server.close();
+            rmSync(folder, { recursive: true, force: true });
+            // If this program outlived its engine, the launcher may already belong to the next update.
+            if (existsSync(launcher) && readFileSync(launcher, "utf8") === text) {
+                rmSync(launcher, { force: true });
+            }
+        };
+        process.on("exit", close);
+        return close;
+    }
+
+    private serve(connection: Socket): void {
+        const stop = new AbortController();
+        connection.on("error", () => undefined);
+        connection.on("close", () => {
+            stop.abort(new Error("stopped, because Pulumi canceled the step"));
+        });
+        connection.once("data", (line) => {
+            const name = line.toString().slice(0, -1);
+            const result = this.handlers.get(name)?.(stop) ?? Promise.reject(new Error(`unknown step ${name}`));
+            result.then(
+                (stdout) => connection.end(`0${stdout}`),
+                (error: unknown) => connection.end(`1${error instanceof Error ? error.message : String(error)}`),
+            );
+        });
+    }
+}
+
+/** Creates the folder for launchers. Its name is predictable, so it must be checked that no other user controls it. */
+export function privateFolder(root: string): string {
+    const user = process.geteuid?.() ?? 0;
+    const folder = join(root, `pulumi-kubeadm-${user}`);
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    const stats = lstatSync(folder);
+    if (!stats.isDirectory() || stats.uid !== user || (stats.mode & 0o077) !== 0) {
+        throw new pulumi.RunError(`${folder} must be a folder that only you can access; delete it, or set TMPDIR`);
+    }
+    return folder;
+}

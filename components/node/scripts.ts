@@ -1,0 +1,81 @@
+import { Script } from "../machine/script";
+
+/** The script that installs the container runtime and Kubernetes on a new machine. */
+export const prepare = new Script(
+    "components/node/prepare.sh",
+    "download.sh",
+    "first-boot.sh",
+    "machine-checks.sh",
+    "preflight.sh",
+    "registry-mirror.sh",
+    "containerd-settings.sh",
+    "containerd.sh",
+    "images.sh",
+    "kubernetes.sh",
+    "credential-provider.sh",
+);
+export const prepareControlPlane = prepare.with(
+    "pod-network.sh",
+    "earlier-use.sh",
+    "etcd-tools.sh",
+    "api-server.sh",
+    "certificate-files.sh",
+    "ended-certificates.sh",
+);
+export const prepareWorker = prepare.with("pod-network.sh", "earlier-use.sh");
+export const init = new Script(
+    "components/node/init.sh",
+    "kubeadm.sh",
+    "proxy.sh",
+    "kube-proxy.sh",
+    "records.sh",
+    "restore.sh",
+    "own-node.sh",
+);
+// Each kind of node gets only the function libraries that it needs. A change to control plane or etcd code then does
+// not rerun the scripts of other nodes.
+export const admit = new Script(
+    "components/node/admit.sh",
+    "kubectl.sh",
+    "bootstrap-token.sh",
+    "drained.sh",
+    "empty-node.sh",
+    "turn.sh",
+    "evict.sh",
+    "place.sh",
+);
+export const admitMember = admit.with("etcdctl.sh", "etcd-members.sh", "predecessors.sh", "join-turn.sh");
+export const join = new Script("components/node/join.sh", "kubeadm.sh");
+export const joinMember = join.with("proxy.sh", "wake-kubelet.sh", "etcdctl.sh", "etcd-members.sh", "own-node.sh");
+export const joinControlPlane = join.with("proxy.sh", "wake-kubelet.sh", "own-node.sh");
+export const joinWorker = join.with("own-node.sh");
+export const drain = new Script("components/node/drain.sh", "kubectl.sh", "drained.sh", "empty-node.sh", "turn.sh");
+export const settleWorker = new Script(
+    "components/node/settle.sh",
+    "download.sh",
+    "registry-mirror.sh",
+    "containerd-settings.sh",
+    "containerd.sh",
+    "images.sh",
+    "kubernetes.sh",
+    "kubeadm.sh",
+    "kubelet.sh",
+    "proxy.sh",
+    "drift.sh",
+);
+export const settleControlPlane = settleWorker.with(
+    "kube-proxy.sh",
+    "static-pods.sh",
+    "static-pod.sh",
+    "api-server.sh",
+    "component-health.sh",
+    "certificate-files.sh",
+    "certificates.sh",
+    "etcd-tools.sh",
+    "timer.sh",
+    "backup.sh",
+    "control-plane.sh",
+    "other-control-planes.sh",
+    "records.sh",
+);
+export const membership = new Script("components/node/membership.sh", "kubectl.sh", "drained.sh");

@@ -1,0 +1,21 @@
+#!/usr/bin/env bash
+# Takes the rollout lock of a pool, prints the recorded progress, and holds the lock until the SSH connection closes.
+: "${POOL:?}"
+
+main() {
+  local records
+  exec 7>"/run/pulumi-kubeadm-$POOL.rollout"
+  flock --wait 60 7 ||
+    fail "another rollout of the pool $POOL is running" "a second \`pulumi up\` is running, or its computer lost the network" \
+      "wait for that update, or end the process that holds /run/pulumi-kubeadm-$POOL.rollout on this machine"
+  wait_for_api
+  apply_objects <<<'{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "pulumi-kubeadm-rollout", "namespace": "kube-system"}}'
+  records=$(kubectl --namespace kube-system get configmap pulumi-kubeadm-rollout --output 'jsonpath={.data}')
+  echo "locked $records"
+  # Writing fails once the connection is closed.
+  while echo; do
+    sleep 1
+  done
+}
+
+main "$@" </dev/null

@@ -1,0 +1,11 @@
+#!/usr/bin/env bash
+# Records the progress of a rollout. PATCH is a JSON merge patch.
+: "${PATCH:?}"
+
+main() {
+  kubectl --namespace kube-system patch configmap pulumi-kubeadm-rollout --type merge --patch "$PATCH" >/dev/null ||
+    fail "could not write the ConfigMap pulumi-kubeadm-rollout" "the API server does not answer, or the ConfigMap was deleted" \
+      "run \`pulumi up\` again"
+}
+
+main "$@" </dev/null

@@ -1,0 +1,86 @@
+/*
+ * A worker's `admit` and `join` Commands call scripts that are stored on the machines. Their inputs are therefore small,
+ * and do not change with the settings or with this package. The paths and the variables of a call are in existing
+ * Pulumi states, and `admit` is called with them on deletion, so they must stay compatible.
+ */
+import * as pulumi from "@pulumi/pulumi";
+import { withoutDependencies } from "../../base/withoutDependencies";
+import { yamlDocument } from "../../base/yamlDocument";
+import { RemoteScript, type RemoteScriptArgs } from "../machine/remoteScript";
+import type { RemoteRun } from "../machine/runScript";
+import { assignments, gzip, quote, Script } from "../machine/script";
+import type { NodeArgs, NodeContext } from "../node/context";
+import { joinDocument } from "../node/documents";
+import { admit, joinWorker } from "../node/scripts";
+import { admitValues, discovery, joinValues } from "../node/steps";
+
+const store = new Script("components/workers/store-script.sh");
+const admitPath = "/var/lib/pulumi-kubeadm/steps/admit";
+const joinPath = "/var/lib/pulumi-kubeadm/steps/join";
+
+type Call = Pick<RemoteScriptArgs, "connection" | "script" | "values">;
+
+/** Stores admit.sh on the admin machine. Its kubeconfig lacks the client key, which each call supplies. */
+export function storeAdmit(name: string, context: NodeContext, opts: pulumi.CustomResourceOptions): RemoteScript {
+    const { admin, adminKubeconfig } = context;
+    const text = pulumi.all([adminKubeconfig, clientKey(context)]).apply(([kubeconfig, key]) => {
+        const expression = kubeconfig.split(key).map(quote).join('"$CLIENT_KEY"');
+        return `KUBECONFIG_TEXT=${expression}\n${admit.text}`;
+    });
+    return new RemoteScript(
+        name,
+        {
+            connection: admin.connection,
+            identity: admin.identity,
+            script: store,
+            values: { NODE: admin.name, STORED_PATH: admitPath, STORED_TEXT: text },
+            limitSeconds: 60,
+            onUpdate: "run",
+        },
+        opts,
+    );
+}
+
+/** Calls the stored admit.sh. It waits for the file, because the same update may be replacing the admin machine. */
+export function admitCall(args: NodeArgs, token: pulumi.Output<string>): Call {
+    const values = Object.entries(admitValues(args, token)).filter(([name]) => name !== "KUBECONFIG_TEXT");
+    return call(`until [[ -e ${admitPath} ]] || ((SECONDS > 300)); do sleep 1; done\nsource ${admitPath}\n`, {
+        connection: args.context.admin.connection,
+        values: { ...Object.fromEntries(values), CLIENT_KEY: clientKey(args.context) },
+    });
+}
+
+/** Stores join.sh on a worker. Its JoinConfiguration lacks the token and the CA hash, which the call supplies. */
+export function storeJoin(args: NodeArgs): RemoteRun {
+    const text = pulumi
+        .output({ ...joinValues(args, pulumi.output("")), CONFIG: joinDocument(args) })
+        .apply((values) => [...assignments(values), "CONFIG+=$'\\n'$DISCOVERY", joinWorker.text].join("\n"));
+    return {
+        connection: args.machine.connection,
+        script: store,
+        values: { NODE: args.machine.name, STORED_PATH: joinPath, STORED_TEXT: text },
+        limitSeconds: 60,
+    };
+}
+
+/** Calls the stored join.sh. */
+export function joinCall({ machine, context }: NodeArgs, token: pulumi.Output<string>): Call {
+    const DISCOVERY = discovery(context, token).apply((bootstrapToken) =>
+        yamlDocument({ discovery: { bootstrapToken } }),
+    );
+    return call(`source ${joinPath}\n`, { connection: machine.connection, values: { DISCOVERY } });
+}
+
+function call(text: string, { connection, values }: Omit<Call, "script">): Call {
+    const detach = <T extends object>(inputs: T): T =>
+        Object.fromEntries(Object.entries(inputs).map(([key, value]) => [key, withoutDependencies(value)])) as T;
+    return {
+        connection: detach(connection),
+        values: detach(values),
+        script: (known) => Buffer.from(gzip([...assignments(known), text].join("\n"))).toString("base64"),
+    };
+}
+
+function clientKey({ pki }: NodeContext): pulumi.Output<string> {
+    return pki.steps.keyPem.apply((pem) => Buffer.from(pem).toString("base64"));
+}

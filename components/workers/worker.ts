@@ -1,0 +1,135 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { LimitFunction } from "p-limit";
+import { resolveKnown, resolveOutputs } from "../../base/resolveOutputs";
+import { whileEngineRuns } from "../machine/engineSignal";
+import { nodeNameOf, resourceNameOf } from "../machine/machine";
+import { ProgramStep } from "../machine/programStep";
+import { RemoteScript } from "../machine/remoteScript";
+import { type RemoteRun, runRemotely } from "../machine/runScript";
+import type { StepServer } from "../machine/stepServer";
+import type { NodeArgs } from "../node/context";
+import type { JoinArgs } from "../node/node";
+import { needsServingCertificate } from "../node/serving";
+import { sysctlStep } from "../node/sysctls";
+import { bootstrapToken, issueKubeletCertificate, type WorkerIdentity } from "../pki/workerCredentials";
+import { admitCall, joinCall, storeJoin } from "./storedScripts";
+import { membershipRun, prepareRun, reconfigureRuns, sysctlRuns } from "./workerScripts";
+
+/** What all workers of a cluster share during one `pulumi up`. */
+export interface WorkerRuntime {
+    readonly server: StepServer;
+    /** Limits how many workers are worked on at once, and so the number of SSH connections. */
+    readonly slots: LimitFunction;
+    /** Names of the nodes that existed after the last completed `pulumi up`. */
+    readonly knownNodes: readonly string[];
+    /** The start time of this `pulumi up`, in ISO 8601. */
+    readonly now: string;
+}
+
+/** A worker node. Its three Commands run once per machine; the pool's rollout makes all later changes. */
+export class Worker {
+    readonly prepared: ProgramStep;
+    private readonly identity: pulumi.Output<WorkerIdentity>;
+    private readonly token: pulumi.Output<string>;
+    /** Whether prepare.sh has already run in this `pulumi up`. */
+    private isPrepared = false;
+
+    constructor(
+        readonly args: NodeArgs,
+        private readonly runtime: WorkerRuntime,
+        private readonly parent: pulumi.Resource,
+    ) {
+        const { machine, context, admission } = args;
+        const seed = context.pki.encryptionSeed;
+        this.identity = pulumi.output({ seed, node: nodeNameOf(machine), machine: machine.identity });
+        this.token = this.identity.apply(bootstrapToken);
+        this.prepared = new ProgramStep(
+            `${resourceNameOf(machine)}-prepare`,
+            {
+                server: runtime.server,
+                triggers: [machine.identity],
+                // This date changes until an update completes, so that a failed join is retried with current settings.
+                stdin: admission.since,
+                run: (signal) => runtime.slots(() => this.prepare(signal)).then(() => ""),
+            },
+            { parent, dependsOn: [...args.dependsOn], deleteBeforeReplace: machine.surges !== true },
+        );
+    }
+
+    /** Declares the Commands that create the bootstrap token and run `kubeadm join`. Returns the latter. */
+    join({ removalMarker, dependsOn }: Omit<JoinArgs, "settlesAfter">): RemoteScript {
+        const { args, parent, token, prepared } = this;
+        const { identity, surges = false } = args.machine;
+        const name = resourceNameOf(args.machine);
+        const sysctls = sysctlStep(`${name}-sysctls`, args.machine, args.context.sysctls, prepared, { parent });
+        // Deleting this Command drains and deletes the node, so its URN must never change.
+        const admitted = new RemoteScript(
+            `${name}-admit`,
+            { ...admitCall(args, token), identity, surges, onUpdate: "run", onDelete: "run", limitSeconds: 3000 },
+            { parent, dependsOn: [...dependsOn, ...sysctls], deletedWith: removalMarker },
+        );
+        return new RemoteScript(
+            `${name}-join`,
+            { ...joinCall(args, token), identity, surges, onUpdate: "nothing", limitSeconds: 1500 },
+            { parent, dependsOn: [prepared, admitted] },
+        );
+    }
+
+    /**
+     * Labels a machine that has just joined a running cluster. The rollout starts only after all joins, which is too
+     * late for pods that are evicted from the next node to be replaced. It repeats this script and reports failures.
+     */
+    async labelIfNew(): Promise<void> {
+        const { knownNodes, now, slots } = this.runtime;
+        if (this.isPrepared && knownNodes.length > 0 && (await resolveOutputs(this.args.admission.since)) === now) {
+            await slots(() => whileEngineRuns((signal) => this.finish(signal))).catch(() => undefined);
+        }
+    }
+
+    async prepare(signal: AbortSignal): Promise<void> {
+        if (!this.isPrepared) {
+            const { args } = this;
+            await this.run([prepareRun(args), ...sysctlRuns(args), storeJoin(await this.withCertificate())], signal);
+            this.isPrepared = true;
+        }
+    }
+
+    async reconfigure(signal: AbortSignal): Promise<void> {
+        await this.run(reconfigureRuns(await this.withCertificate()), signal);
+    }
+
+    finish(signal: AbortSignal): Promise<void> {
+        return this.run([membershipRun(this.args, this.token)], signal);
+    }
+
+    private async run(runs: readonly RemoteRun[], signal: AbortSignal): Promise<void> {
+        const node = await resolveKnown(nodeNameOf(this.args.machine));
+        const onLine = (line: string): void => {
+            if (line.startsWith(`${node}: `)) {
+                logProgress(line, this.parent);
+            }
+        };
+        for (const run of runs) {
+            await runRemotely(run, { signal, onLine });
+        }
+    }
+
+    private async withCertificate(): Promise<NodeArgs> {
+        const { args, identity } = this;
+        if (!needsServingCertificate(args)) {
+            return args;
+        }
+        const known = await resolveKnown({
+            identity,
+            address: args.machine.address,
+            ca: args.context.pki.ca("kubernetes"),
+        });
+        const { certPem, keyPem } = await issueKubeletCertificate(known.identity, known.address, known.ca);
+        return { ...args, serving: { certPem: pulumi.output(certPem), keyPem: pulumi.secret(keyPem) } };
+    }
+}
+
+/** Shows a status line beside the resource. Pulumi does not repeat it in the final diagnostics. */
+export function logProgress(line: string, resource: pulumi.Resource): void {
+    void pulumi.log.info(line, resource, undefined, true);
+}

@@ -1,0 +1,125 @@
+import { createHash } from "node:crypto";
+import * as pulumi from "@pulumi/pulumi";
+import { resolveKnown, resolveOutputs } from "../../base/resolveOutputs";
+import { withoutDependencies } from "../../base/withoutDependencies";
+import type { Pool } from "../../config/pools";
+import { ProgramStep } from "../machine/programStep";
+import { type RemoteScript, succeeds } from "../machine/remoteScript";
+import type { NodeArgs, NodeContext } from "../node/context";
+import type { JoinArgs } from "../node/node";
+import { withProgress } from "./progress";
+import { formatRevisions, type Revision } from "./revisions";
+import { Rollout, type RolloutWorker } from "./rollout";
+import { logProgress, Worker, type WorkerRuntime } from "./worker";
+import { revisionOf } from "./workerScripts";
+
+export interface WorkerPoolArgs extends WorkerRuntime {
+    readonly pool: Pool;
+    readonly nodes: readonly NodeArgs[];
+    readonly context: NodeContext;
+}
+
+/** The resource IDs of a worker's Commands. Replacing one of them makes the rollout reconcile that worker. */
+interface CommandIds {
+    readonly prepare: string;
+    readonly join: string;
+}
+
+/** The workers of one pool, and the rollout that changes them (ADR 32). */
+export class WorkerPool extends pulumi.ComponentResource {
+    readonly workers: readonly Worker[];
+    /** The `join` Command of each worker, by name. Filled by `join`. */
+    readonly joins = new Map<string, RemoteScript>();
+
+    constructor(
+        private readonly name: string,
+        private readonly args: WorkerPoolArgs,
+        opts: pulumi.ComponentResourceOptions,
+    ) {
+        // Never change this type. It is part of the workers' URNs, and Pulumi would remove every worker from the cluster.
+        super("kubeadm:index:Node", `${name}-pool`, {}, opts);
+        this.workers = args.nodes.map((node) => new Worker(node, args, this));
+    }
+
+    /** Declares the workers' join steps and the rollout. Returns the rollout, after which all workers are Ready. */
+    join({ settlesAfter, ...args }: JoinArgs): ProgramStep {
+        const ids = Promise.all(
+            this.workers.map((worker) => {
+                const step = worker.join(args);
+                this.joins.set(worker.args.machine.name, step);
+                return idsAfterJoin(worker, step);
+            }),
+        );
+        const revisions = withoutDependencies(revisionsOf(this.args.nodes));
+        const rollout = new ProgramStep(
+            `${this.name}-rollout`,
+            {
+                server: this.args.server,
+                stdin: revisions.apply((all) => formatRevisions(new Map(Object.entries(all)))),
+                // The program waits for the joins. As dependencies, one failed join would skip the whole rollout.
+                // The trigger is formatted like a resource ID, whose random part `review` ignores.
+                triggers: [pulumi.output(ids).apply((all) => `${this.name}-rollout${checksum(all).slice(0, 8)}`)],
+                run: async (signal) => {
+                    await this.rollOut(await ids, await resolveKnown(revisions), signal);
+                    return "";
+                },
+            },
+            { parent: this, dependsOn: [...settlesAfter], replaceOnChanges: ["stdin"], deleteBeforeReplace: true },
+        );
+        this.registerOutputs();
+        return rollout;
+    }
+
+    private rollOut(
+        allIds: readonly (CommandIds | undefined)[],
+        revisions: Readonly<Record<string, Revision>>,
+        signal: AbortSignal,
+    ): Promise<void> {
+        const { pool, context, knownNodes, slots } = this.args;
+        const workers = this.workers.map((scripts, index): RolloutWorker => {
+            const { name } = scripts.args.machine;
+            const [ids, revision] = [allIds[index], revisions[name]];
+            const desired = ids &&
+                revision && {
+                    join: checksum(ids.join),
+                    machine: checksum([ids.prepare, revision.machine]),
+                    node: revision.node,
+                };
+            return { name, desired, isKnown: knownNodes.includes(name), scripts };
+        });
+        const log = (line: string): void => {
+            logProgress(line, this);
+        };
+        return withProgress(pool.name, context, signal, (progress) =>
+            new Rollout({ ...progress, workers, maxUnavailable: pool.maxUnavailable, slots, log }).run(),
+        );
+    }
+}
+
+/** Resolves to undefined if the join failed or was skipped. In a preview, the IDs may be unknown. */
+async function idsAfterJoin(worker: Worker, join: RemoteScript): Promise<CommandIds | undefined> {
+    if (!pulumi.runtime.isDryRun()) {
+        if (!(await succeeds(join))) {
+            return undefined;
+        }
+        await worker.labelIfNew();
+    }
+    return (await resolveOutputs({ prepare: worker.prepared.id, join: join.id })) as CommandIds;
+}
+
+/** The revision of each worker, by name. It is computed once for all workers that have the same settings. */
+function revisionsOf(nodes: readonly NodeArgs[]): Record<string, pulumi.Output<Revision>> {
+    const bySettings = new Map<string, pulumi.Output<Revision>>();
+    return Object.fromEntries(
+        nodes.map((node) => {
+            const settings = JSON.stringify([node.labels, node.taints, node.kubeletExtraArgs]);
+            const revision = bySettings.get(settings) ?? revisionOf(node);
+            bySettings.set(settings, revision);
+            return [node.machine.name, revision];
+        }),
+    );
+}
+
+function checksum(value: unknown): string {
+    return createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 12);
+}

@@ -1,0 +1,79 @@
+import { createHmac } from "node:crypto";
+import * as pulumi from "@pulumi/pulumi";
+import { throughProxy } from "../machine/httpProxy";
+import { nodeNameOf } from "../machine/machine";
+import type { RemoteRun } from "../machine/runScript";
+import type { NodeArgs } from "../node/context";
+import { drain, joinWorker, membership, prepareWorker, settleWorker } from "../node/scripts";
+import { needsServingCertificate } from "../node/serving";
+import { drainValues, membershipValues, podNetworkValues, prepareValues, settleValues } from "../node/steps";
+import { sysctlScripts } from "../node/sysctls";
+import type { Revision } from "./revisions";
+
+/** Checks the machine and installs its software. On a running node it only downloads. */
+export function prepareRun(args: NodeArgs): RemoteRun {
+    const values = { ...prepareValues(args), ...podNetworkValues(args) };
+    return { ...onMachine(args), script: prepareWorker, values, limitSeconds: 900 };
+}
+
+/** Sets the user's kernel parameters again, because prepare.sh resets some of them. */
+export function sysctlRuns({ machine, context }: NodeArgs): RemoteRun[] {
+    return sysctlScripts(context.sysctls).map(({ script, values }) => ({
+        connection: machine.connection,
+        script,
+        values: { NODE: nodeNameOf(machine), ...values, PREPARED: "" },
+        limitSeconds: 900,
+    }));
+}
+
+/** Drains the node if its new versions require that, then reconfigures the machine. */
+export function reconfigureRuns(args: NodeArgs): RemoteRun[] {
+    return [
+        { connection: args.context.admin.connection, script: drain, values: drainValues(args), limitSeconds: 3000 },
+        { ...onMachine(args), script: settleWorker, values: settleValues(args), limitSeconds: 3000 },
+    ];
+}
+
+/** Sets labels and taints, waits until the node is Ready, uncordons it and revokes its token. */
+export function membershipRun(args: NodeArgs, token: pulumi.Output<string>): RemoteRun {
+    const values = membershipValues(args, token);
+    return { connection: args.context.admin.connection, script: membership, values, limitSeconds: 900 };
+}
+
+/**
+ * Checksums of the scripts above and their variables. They leave out the machine's name and address, so they are known
+ * in a preview and equal for workers with the same settings. They are HMACs because the variables include passwords.
+ */
+export function revisionOf(worker: NodeArgs): pulumi.Output<Revision> {
+    const none = pulumi.output("");
+    const anonymous = { name: "", nodeName: none, address: none, identity: none, kubeletArgs: {} };
+    const args = {
+        ...worker,
+        machine: { ...worker.machine, ...anonymous },
+        customName: undefined,
+        ...(needsServingCertificate(worker)
+            ? { serving: { certPem: pulumi.output(worker.renewal), keyPem: none } }
+            : {}),
+    };
+    const contentOf = (run: RemoteRun): unknown => {
+        const { script, values } = throughProxy(run.httpProxy, run);
+        script.check(Object.keys(values));
+        return [script.text, values];
+    };
+    const checksum = (content: unknown[]): pulumi.Output<string> =>
+        pulumi
+            .all([worker.context.pki.encryptionSeed, content])
+            .apply(([seed, known]) =>
+                createHmac("sha256", seed).update(JSON.stringify(known)).digest("hex").slice(0, 12),
+            );
+    return pulumi.unsecret(
+        pulumi.output({
+            machine: checksum([joinWorker.text, ...[prepareRun(args), ...reconfigureRuns(args)].map(contentOf)]),
+            node: checksum([contentOf(membershipRun(args, none))]),
+        }),
+    );
+}
+
+function onMachine({ machine, context }: NodeArgs): Pick<RemoteRun, "connection" | "httpProxy"> {
+    return { connection: machine.connection, httpProxy: context.httpProxy };
+}
