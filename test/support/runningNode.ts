@@ -255,6 +255,9 @@ function commands(node: FakeNode): Record<string, StubBody> {
             *'controlPlaneNodes}') cat '${path(cluster)}/declared' ;;
             *'get nodes'*) printf '10.0.0.%s\\n' 11 12 13 ;;
             *'described}') cat '${path(cluster)}/mark' ;;
+            *'addons}') cat '${path(cluster)}/addons' 2>/dev/null || true ;;
+            *' pulumi-kubeadm/addons-') : >'${path(cluster)}/addons' ;;
+            *' pulumi-kubeadm/addons='*) sums=\${line#*addons=}; echo "\${sums%% *}" >'${path(cluster)}/addons' ;&
             *'annotate --overwrite configmap'*) echo "\${line##*=}" >'${path(cluster)}/mark' ;;
             *'config\\.conf}') cat '${path(cluster)}/kube-proxy' ;;
             *'trafficDistribution}') cat '${path(cluster)}/preference' 2>/dev/null || true ;;

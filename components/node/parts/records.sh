@@ -10,16 +10,19 @@ readonly kube_proxy_mark=$state_folder/kube-proxy-changes
 # until all API servers run the new version. The checksum is written last, so an interrupted run is repeated.
 reconcile_cluster_config() {
   choose_kube_proxy_mode
-  [[ $(recorded_config_checksum) != "$(config_checksum)" ]] || return 0
+  [[ $(recorded_checksum described) != "$(config_checksum)" ]] || return 0
   phase "recording the configuration in the cluster"
   # Remove the checksum first, so that the configuration is uploaded again even if this run is interrupted and the
   # change is reverted.
   annotate_config pulumi-kubeadm/described-
   run_kubeadm init phase upload-config all || explain_kubeadm
   all_have_the_version || return 0
-  phase "updating kubeadm's addons"
-  run_kubeadm init phase bootstrap-token --skip-token-print || explain_kubeadm
-  reconcile_addons
+  if [[ $(recorded_checksum addons) != "$(addons_checksum)" ]]; then
+    phase "updating kubeadm's addons"
+    annotate_config pulumi-kubeadm/addons-
+    run_kubeadm init phase bootstrap-token --skip-token-print || explain_kubeadm
+    reconcile_addons
+  fi
   record_config_checksum
 }
 
@@ -32,6 +35,11 @@ config_checksum() {
   } | sha256sum | cut -c1-16
 }
 
+# Like config_checksum, but without the settings of the static pods, which the addons do not depend on.
+addons_checksum() {
+  CONFIG=$(awk '/^[a-zA-Z]|^---$/ {skip = /^(apiServer|controllerManager|scheduler|etcd):/} !skip' <<<"$CONFIG") config_checksum
+}
+
 # Prints the file name and checksum of each addon patch. The name matters because it determines the patch's type and
 # order.
 addon_patches() {
@@ -42,7 +50,7 @@ addon_patches() {
 }
 
 record_config_checksum() {
-  annotate_config "pulumi-kubeadm/described=$(config_checksum)"
+  annotate_config "pulumi-kubeadm/addons=$(addons_checksum)" "pulumi-kubeadm/described=$(config_checksum)"
 }
 
 # in_kube_system ARGUMENT...: kubectl with retries for a minute, since connections can break after an API server
@@ -56,11 +64,11 @@ in_kube_system() {
 }
 
 annotate_config() {
-  in_kube_system annotate --overwrite configmap kubeadm-config "$1" >/dev/null
+  in_kube_system annotate --overwrite configmap kubeadm-config "$@" >/dev/null
 }
 
-recorded_config_checksum() {
-  in_kube_system get configmap kubeadm-config --output jsonpath='{.metadata.annotations.pulumi-kubeadm/described}'
+recorded_checksum() {
+  in_kube_system get configmap kubeadm-config --output "jsonpath={.metadata.annotations.pulumi-kubeadm/$1}"
 }
 
 # Whether all other API servers run KUBERNETES_VERSION. An unreachable one fails the step: if it merely counted as not

@@ -95,7 +95,7 @@ describe("init.sh", () => {
         const mark = createHash("sha256").update(common).digest("hex").slice(0, 16);
         assert.match(
             node.calls("kubectl")[1] ?? "",
-            new RegExp(` annotate --overwrite configmap kubeadm-config pulumi-kubeadm/described=${mark}$`),
+            new RegExp(` annotate --overwrite configmap kubeadm-config pulumi-kubeadm/addons=${mark} pulumi-kubeadm/described=${mark}$`),
         );
     });
 

@@ -54,6 +54,18 @@ describe("what a cluster records of its configuration", () => {
         assert.deepEqual(records(), [upload, ...addons]);
     });
 
+    for (const section of ["apiServer", "controllerManager", "scheduler", "etcd"]) {
+        it(`leaves the addons alone if only ${section} changes, but not if a later field does`, () => {
+            const CONFIG = `${changed.CONFIG}\n${section}:\n  extraArgs:\n    - name: v`;
+            node.settle(changed);
+
+            node.settle({ CONFIG });
+            node.settle({ CONFIG: `${CONFIG}\ndns: {}` });
+
+            assert.deepEqual(records(), [upload, ...addons, upload, upload, ...addons]);
+        });
+    }
+
     it("is recorded although a connection breaks", () => {
         node.stub("kubectl", { annotate: '(($(grep --count annotate "$LOG/calls") > 1))' });
 
