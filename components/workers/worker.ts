@@ -80,8 +80,8 @@ export class Worker {
      * late for pods that are evicted from the next node to be replaced. It repeats this script and reports failures.
      */
     async labelIfNew(): Promise<void> {
-        const { knownNodes, now, slots } = this.runtime;
-        if (this.isPrepared && knownNodes.length > 0 && (await resolveOutputs(this.args.admission.since)) === now) {
+        const { knownNodes, slots } = this.runtime;
+        if (this.isPrepared && knownNodes.length > 0 && (await this.isNew())) {
             await slots(() => whileEngineRuns((signal) => this.finish(signal))).catch(() => undefined);
         }
     }
@@ -109,9 +109,16 @@ export class Worker {
                 logProgress(line, this.parent);
             }
         };
+        // Only a new machine may still be booting. Waiting as long for a dead one would delay its whole pool.
+        const attempts = (await this.isNew()) ? {} : { dialErrorLimit: 6 };
         for (const run of runs) {
-            await runRemotely(run, { signal, onLine });
+            await runRemotely({ ...run, connection: { ...run.connection, ...attempts } }, { signal, onLine });
         }
+    }
+
+    /** Whether no completed `pulumi up` has included this machine. */
+    private async isNew(): Promise<boolean> {
+        return (await resolveOutputs(this.args.admission.since)) === this.runtime.now;
     }
 
     private async withCertificate(): Promise<NodeArgs> {

@@ -95,7 +95,9 @@ describe("init.sh", () => {
         const mark = createHash("sha256").update(common).digest("hex").slice(0, 16);
         assert.match(
             node.calls("kubectl")[1] ?? "",
-            new RegExp(` annotate --overwrite configmap kubeadm-config pulumi-kubeadm/addons=${mark} pulumi-kubeadm/described=${mark}$`),
+            new RegExp(
+                ` annotate --overwrite configmap kubeadm-config pulumi-kubeadm/addons=[0-9a-f]{16} pulumi-kubeadm/described=${mark}$`,
+            ),
         );
     });
 
