@@ -73,7 +73,9 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
 
         const log = await stacks.up(stack);
 
-        const made = nodes.map((name) => at(log, `make Command ${name}-membership`));
+        const made = nodes.map((name) =>
+            at(log, `make Command ${name === "worker-1" ? "worker-rollout" : `${name}-membership`}`),
+        );
         const evicted = nodes.map((name) => at(log, `end Command ${name}-admit`));
         const ended = nodes.map((name) => at(log, `end Instance machines-${name}`));
         assert.ok(Math.max(...made) < Math.min(...evicted));
@@ -97,7 +99,7 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
             "end Command control-plane-2-admit",
             "end Instance machines-control-plane-2",
         ]);
-        inOrder([...before, ...log], ["make Command worker-1-membership", "end Command worker-1-admit"]);
+        inOrder([...before, ...log], ["make Command worker-rollout", "end Command worker-1-admit"]);
         assert.deepEqual(evictionsIn(before), []);
         await stack.up({ expectNoChanges: true });
     });

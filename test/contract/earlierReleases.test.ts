@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { EventLog } from "../e2e/support/events";
-import { firstRelease, previousRelease, programOf } from "../support/earlierRelease";
+import { firstRelease, previousRelease, programOf, secondFormatRelease } from "../support/earlierRelease";
 import { up } from "./support/mistakes";
 import { requireEngine } from "./support/requireEngine";
 import { StandInStack } from "./support/standInStack";
@@ -9,7 +9,11 @@ import { StandInStack } from "./support/standInStack";
 const releases = [
     { commit: firstRelease, gains: "dev-pki-encryption-seed" },
     { commit: previousRelease, gains: "dev-state-record" },
+    { commit: secondFormatRelease, gains: "worker-rollout" },
 ];
+
+/** Resources of a worker that the pool's rollout has superseded. Deleting them runs nothing. */
+const superseded = /^worker-\d-(prepare|drain|settle|membership|token|kubelet(-key|-request)?)$/;
 
 for (const { commit, gains } of releases) {
     describe(`a stack of commit ${commit}`, () => {
@@ -26,12 +30,22 @@ for (const { commit, gains } of releases) {
                 const steps = new EventLog(stack.up({})).steps();
 
                 assert.ok(steps.some(({ op, name }) => op === "create" && name === gains));
+                // A worker whose parent has another type gets a new `admit`, and deleting the old one evicts it.
                 assert.deepEqual(
-                    steps.filter(({ op, name }) => /delete|replace/.test(op) || name.startsWith("machines-")),
+                    steps
+                        .filter(
+                            ({ type, name }) =>
+                                !type.startsWith("kubeadm:") && !superseded.test(name) && name !== "dev-dns",
+                        )
+                        .filter(({ op, name }) => /delete|replace/.test(op) || name.startsWith("machines-")),
                     [],
                 );
+                assert.ok(steps.some(({ op, name }) => op === "update" && name === "worker-1-admit"));
                 stack.program = earlier;
-                assert.match(stack.withConfig({}, ...up).stdout, /is not readable by this version of the program/);
+                assert.match(
+                    stack.withConfig({}, ...up).stdout,
+                    /is not readable by this version|this version of the program cannot read/,
+                );
                 assert.deepEqual(stack.log(), []);
                 stack.program = program;
                 assert.deepEqual(new EventLog(stack.up({})).work(), []);

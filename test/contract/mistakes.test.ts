@@ -123,9 +123,9 @@ const mistakes: readonly Mistake[] = [
     },
     {
         title: "a state from before a newer release",
-        given: simulate("record", '{"format":"3","serial":"3"}'),
+        given: simulate("record", '{"format":"4","serial":"3"}'),
         edit: flag,
-        refusal: /the cluster was updated with state format 3/,
+        refusal: /the cluster was updated with state format 4/,
     },
     {
         title: "a skipped minor after an upgrade with --target",
@@ -138,8 +138,8 @@ const mistakes: readonly Mistake[] = [
         wayOut: (owner) => owner.runs({ kubernetesVersion: "1.35.5" }, [...up, "--expect-no-changes"]),
     },
     {
-        title: "a skipped minor after an upgrade that excluded one node",
-        given: (owner) => owner.runs({ kubernetesVersion: "1.36.4" }, [...up, "--exclude", "**::worker-1-settle"]),
+        title: "a skipped minor after an upgrade that excluded the workers",
+        given: (owner) => owner.runs({ kubernetesVersion: "1.36.4" }, [...up, "--exclude", "**::worker-rollout"]),
         edit: { kubernetesVersion: "1.37.1" },
         refusal: /1\.35\.5 cannot become 1\.37\.1/,
     },

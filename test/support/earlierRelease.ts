@@ -7,6 +7,8 @@ const project = join(__dirname, "../..");
 /** The first and the last commit whose stacks have format 1 of the state. */
 export const firstRelease = "1d98d4e";
 export const previousRelease = "c4a79cb";
+/** The last commit with format 2. */
+export const secondFormatRelease = "81a92c3";
 
 /** A new folder with the program of a commit. Leaves out the tests of the hook's suite in a copy without the history. */
 export function programOf(commit: string, hook: Mocha.Context): string {

@@ -33,10 +33,10 @@ describe("what is not what it should be", () => {
         loginsBefore = await logins();
         cluster.configure({ workerNodes: 3 });
 
-        const change = cluster.start("--replace", "**::worker-1-settle");
+        const change = cluster.start("--replace", "**::worker-1-prepare", "--continue-on-error");
         await Promise.race([divert("worker-3", impostor.port), change.finished]);
         output = await change.fails();
-        worked = change.events.work();
+        worked = [...change.events.work(), ...change.events.rolledOut()];
     });
 
     after(async () => {
@@ -45,7 +45,7 @@ describe("what is not what it should be", () => {
     });
 
     it("a machine with another host key is refused, and nothing is run on it", async () => {
-        assert.match(output, /worker-1-settle[^]*host key mismatch/);
+        assert.match(output, /worker-1-prepare[^]*Host key verification failed/);
         assert.equal(await logins(), loginsBefore);
     });
 
@@ -55,7 +55,7 @@ describe("what is not what it should be", () => {
     });
 
     it("no other machine was touched", () => {
-        const others = worked.filter((step) => !/worker-3| worker-1-(settle|membership)$/.test(step));
+        const others = worked.filter((step) => !/worker-3| worker-(1-prepare|rollout)$/.test(step));
         assert.deepEqual(others.filter((step) => !isLookAtDns(step)).sort(), recordedSize.sort());
     });
 
@@ -75,7 +75,11 @@ describe("what is not what it should be", () => {
 
         assert.deepEqual(await cluster.readyNodes(), nodes);
         const others = change.events.work().filter((step) => !step.includes("worker-3"));
-        assert.deepEqual(others.sort(), [...recordedSize, ...replacing("e2e-dns"), "update e2e-state-record"].sort());
+        assert.deepEqual(
+            others.sort(),
+            [...recordedSize, ...["worker-rollout", "e2e-dns"].flatMap(replacing), "update e2e-state-record"].sort(),
+        );
+        assert.deepEqual(change.events.rolledOut(), []);
     });
 });
 

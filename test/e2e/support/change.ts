@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import type { ApiClient } from "./apiClient";
 import type { LocalCluster, Settings } from "./cluster";
 import { waitFor } from "./command";
+import type { EventLog } from "./events";
 import { Ledger } from "./ledger";
 import { answeredWithin, Traffic } from "./traffic";
 
@@ -29,7 +30,7 @@ export async function change(cluster: LocalCluster, settings: Settings, expected
     });
 
     assert.deepEqual(update.events.operations(), predicted);
-    assertTouched(cluster.stack, update.events.work(), expected);
+    assertTouched(cluster.stack, update.events, expected);
     await isSettled(cluster);
 }
 
@@ -41,7 +42,9 @@ export async function changeWithLoadBalancer(cluster: LocalCluster, nodes: reado
     await update.succeeds();
 
     assert.deepEqual(update.events.operations(), predicted);
-    const ofNodes = update.events.work().flatMap((step) => /(?:control-plane|worker)-\d+/.exec(step) ?? []);
+    const ofNodes = [...update.events.work(), ...update.events.rolledOut()].flatMap(
+        (step) => /(?:control-plane|worker)-\d+/.exec(step) ?? [],
+    );
     assert.deepEqual([...new Set(ofNodes)].sort(), [...nodes].sort());
     await isSettled(cluster);
 }
@@ -87,12 +90,14 @@ export async function underTraffic<T>(api: ApiClient, longestGapSeconds: number,
     return result;
 }
 
-function assertTouched(stack: string, work: readonly string[], { machines, clusterSteps = [] }: Expectations): void {
-    const names = work.map((step) => step.slice(step.indexOf(" ") + 1));
+function assertTouched(stack: string, events: EventLog, { machines, clusterSteps = [] }: Expectations): void {
+    const work = events.work();
+    const steps = work.map((step) => step.slice(step.indexOf(" ") + 1));
+    const names = [...steps.filter((name) => !name.endsWith("-rollout")), ...events.rolledOut()];
     const ofMachines = names.map(machineOf).filter((machine) => machine !== undefined);
     const ofCluster = names.filter((name) => machineOf(name) === undefined && name !== `${stack}-state-record`);
     // The cluster's DNS is looked at whenever a node has come or gone.
-    const dns = work.some((step) => /^(?!update).*-membership$/.test(step)) ? ["dns"] : [];
+    const dns = work.some((step) => /^(?!update).*-(membership|rollout)$/.test(step)) ? ["dns"] : [];
 
     assert.deepEqual([...new Set(ofMachines)].sort(), [...machines].sort());
     assert.deepEqual(

@@ -15,6 +15,7 @@ export interface Step {
 interface EngineEvent {
     readonly sequence: number;
     readonly resourcePreEvent?: { readonly metadata: Metadata };
+    readonly diagnosticEvent?: { readonly message: string };
     readonly resOutputsEvent?: { readonly metadata: Metadata };
 }
 
@@ -71,6 +72,14 @@ export class EventLog {
         return this.steps()
             .filter(({ type }) => !type.startsWith("kubeadm:") && !type.startsWith("pulumi:"))
             .map(({ op, name }) => `${op} ${name}`);
+    }
+
+    /** The workers that a rollout has begun to change, in that order. */
+    rolledOut(): string[] {
+        return this.events().flatMap(
+            ({ diagnosticEvent }) =>
+                /([a-z][a-z\d-]*-\d+): updating\b(?! )/.exec(diagnosticEvent?.message ?? "")?.[1] ?? [],
+        );
     }
 
     /** "op name" of every step that is more than a look, sorted: what a preview predicts. */

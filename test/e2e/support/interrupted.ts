@@ -3,7 +3,7 @@ import type { EngineRun, LocalCluster } from "./cluster";
 import { pause, waitFor } from "./command";
 import { killTree } from "./processes";
 
-/** A step that has begun, as "op name", and for how many milliseconds. */
+/** A step that has begun, as "op name" or "rollout WORKER", and for how many milliseconds. */
 export type Moment = readonly [string, number];
 
 /** An update, with flags, whose engine is killed at a moment. */
@@ -29,10 +29,12 @@ export async function killed(
 
 /** Waits until an update is at a moment, or over. */
 export async function isAt(update: EngineRun, [step, milliseconds]: Moment): Promise<void> {
+    const begun = (): string[] => [
+        ...update.events.steps().map(({ op, name }) => `${op} ${name}`),
+        ...update.events.rolledOut().map((worker) => `rollout ${worker}`),
+    ];
     let isOver = false;
     void update.finished.then(() => (isOver = true));
-    await waitFor(`the step ${step} to begin`, 900, () =>
-        isOver || update.events.steps().some(({ op, name }) => `${op} ${name}` === step) ? true : undefined,
-    );
+    await waitFor(`the step ${step} to begin`, 900, () => (isOver || begun().includes(step) ? true : undefined));
     await pause(milliseconds);
 }

@@ -90,6 +90,7 @@ describe("a closed network", () => {
             update.events.work().filter((step) => /-(prepare|settle)$/.test(step) && !step.includes("worker-3")),
             [],
         );
+        assert.deepEqual(update.events.rolledOut(), ["worker-3"]);
         assert.deepEqual(await cluster.readyNodes(), [...nodes, "worker-3"]);
     });
 

@@ -118,7 +118,7 @@ describe("a user's own program", () => {
             assert.match(review, /\[shop\] worker-1: /);
             assert.match(review, /\[lab\] /);
             assert.doesNotMatch(review, /\[shop\] shop-/);
-            assert.match(await pulumi("preview"), /command:remote:Command +shop-worker-1-membership +create/);
+            assert.match(await pulumi("preview"), /command:remote:Command +shop-worker-1-join +create/);
         });
 
         it("adds the worker and creates the second cluster in one update", async () => {

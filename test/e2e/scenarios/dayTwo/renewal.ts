@@ -4,8 +4,6 @@ import { controlPlanes } from "../../support/clusters";
 import { endCertificates, shortenCertificate } from "../../support/certificates";
 import { cluster } from "../../support/dayTwoCluster";
 
-const workers = ["worker-1", "worker-2"];
-
 describe("certificates that have all ended, so that no API server answers", () => {
     before(async () => {
         await endIn60Days(controlPlanes);
@@ -46,8 +44,7 @@ describe("a certificate that ends in 60 days", () => {
     it("is renewed by the update that finds it due, and no other one is", async () => {
         const before = await serials();
 
-        // The records of all kubelets' certificates say when those are due.
-        await change(cluster, { renewCertificatesBefore: 90 }, { machines: [...controlPlanes, ...workers] });
+        await change(cluster, { renewCertificatesBefore: 90 }, { machines: controlPlanes });
 
         const after = await serials();
         assert.deepEqual(

@@ -67,7 +67,7 @@ describe(`an upgrade from ${from} to ${to}`, () => {
             await run("docker", ["kill", cluster.container("control-plane-3")]);
             await update.fails();
             const another = ["--replace", "**::machines-control-plane-3"];
-            await killedAt(cluster, ["create-replacement worker-1-drain", 1000], ...another);
+            await killedAt(cluster, ["rollout worker-1", 1000], ...another);
             await cluster.start().succeeds();
         });
 

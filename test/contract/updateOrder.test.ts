@@ -5,7 +5,9 @@ import { StandInStack } from "./support/standInStack";
 const config = { controlPlaneNodes: 1, workerNodes: 3, kubernetesVersion: "1.36.4" };
 const upgraded = { ...config, kubernetesVersion: "1.37.1" };
 
-describe("a lane of workers under the real engine", () => {
+const ofWorkers = (log: readonly string[]): string[] => log.filter((line) => line.includes(" worker-"));
+
+describe("a pool of workers under the real engine", () => {
     let stack: StandInStack;
 
     before(function () {
@@ -18,30 +20,23 @@ describe("a lane of workers under the real engine", () => {
         stack.remove();
     });
 
-    for (const step of ["drain", "settle", "membership"]) {
-        it(`ends at a ${step} that fails, also in an update that goes on after errors`, () => {
-            const log = stack.upAndFail(upgraded, `change Command worker-1-${step}`, "--continue-on-error");
+    it("is not changed while a control plane fails, even with --continue-on-error", () => {
+        const log = stack.upAndFail(upgraded, "change Command control-plane-1-settle", "--continue-on-error");
 
-            const disturbing = log.filter((line) => /^change Command worker-\d-(drain|settle|membership)$/.test(line));
-            assert.equal(disturbing.at(-1), `change Command worker-1-${step}`);
-            assert.doesNotMatch(disturbing.join("\n"), /worker-[23]/);
-        });
-    }
+        assert.deepEqual(ofWorkers(log), []);
+    });
 
-    it("goes on from there, one node after another", () => {
+    it("is upgraded by its rollout alone", () => {
         stack.up(upgraded);
 
-        const steps = ["2", "3"].flatMap((node) => ["drain", "settle", "membership"].map((step) => `${node}-${step}`));
-        assert.deepEqual(
-            stack.log().filter((line) => line.startsWith("change Command worker-")),
-            ["1-membership", ...steps].map((step) => `change Command worker-${step}`),
-        );
+        assert.deepEqual(ofWorkers(stack.log()), ["change Command worker-rollout"]);
     });
 
     it("lets new workers join beside one that is dead, and names it", () => {
         stack.upAndFail({ ...upgraded, workerNodes: 13 }, "make Command worker-5-prepare", "--continue-on-error");
 
         assert.match(stack.said, /9 of 10 joined; not joined: worker-5$/m);
+        assert.ok(stack.log().includes("make Command worker-rollout"));
     });
 });
 
@@ -62,8 +57,8 @@ describe("a cluster that no update has completed, under the real engine", () => 
     it("settles its nodes without turns, as it was made", () => {
         const log = stack.upAndFail(three, failing, "--continue-on-error");
 
-        for (const node of ["control-plane-2", "control-plane-3", "worker-1"]) {
-            assert.ok(log.includes(`make Command ${node}-membership`), node);
+        for (const step of ["control-plane-2-membership", "control-plane-3-membership", "worker-rollout"]) {
+            assert.ok(log.includes(`make Command ${step}`), step);
         }
     });
 
