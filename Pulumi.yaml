@@ -38,7 +38,7 @@ config:
     description: "Additional worker pools by name, each with count or autoscaling, and optionally labels, taints, kubelet, kubeletExtraArgs, containerd, cpus, memory and maxUnavailable; for example {gpu: {count: 2, labels: {example.com/gpu: a100}}}"
     default: {}
   withoutNodes:
-    description: Workers to remove from the cluster without changing the node count of their pool; for example [worker-2]
+    description: Workers to remove from the cluster, by name; for example [worker-2]
     default: []
   replace:
     description: "Machines to replace: a node, an etcd member, load-balancer, admin or bastion; for example [control-plane-1]"
@@ -182,7 +182,7 @@ config:
     description: "Extra lines for haproxy.cfg, by section; for example {defaults: timeout client 1h}"
     default: {}
   renewCertificatesBefore:
-    description: An update renews kubeadm's certificates if they expire within this many days (1 to 300); for example 90
+    description: pulumi up renews kubeadm's certificates if they expire within this many days (1 to 300); for example 90
     default: 90
   etcdSnapshots:
     description: "Scheduled snapshots on each etcd member: every is the interval (5m to 24h, or never), and keep is how many are kept (1 to 1000, including unscheduled snapshots); for example {every: 6h, keep: 28}"

@@ -1,6 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 
-/** One error for all problems of `subject`, such as the configuration. Pulumi prints it without a stack trace. */
+/**
+ * An error that lists several validation problems. `subject` names what was validated. Pulumi prints it without a stack
+ * trace.
+ */
 export class ProblemsError extends pulumi.RunError {
     constructor(
         subject: string,

@@ -6,8 +6,8 @@ export function parseTaint(text: string): { key: string; value?: string; effect:
 }
 
 /**
- * The tolerations that let a controller run on control planes with these taints. A toleration for all taints would keep
- * its pod on a drained or dead node.
+ * Tolerations for exactly these control plane taints. Tolerating all taints instead would keep a pod on a drained or
+ * dead node.
  */
 export function tolerationsOf(taints: readonly string[]): Record<string, string>[] {
     return [...new Set(["node-role.kubernetes.io/control-plane:NoSchedule", ...taints])]

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 "use strict";
-/* The command `pulumi-kubeadm`. */
+/* The entry point of the `pulumi-kubeadm` CLI. */
 require("../scripts/bootstrap");
 require("../scripts/runInOnePiece")(module, "main.ts");

@@ -34,7 +34,7 @@ export interface KubeadmClusterArgs {
     workerPools?: pulumi.Input<Record<string, any>>;
     /**
      * Machines to replace: a node, an etcd member, `load-balancer`, `admin` or `bastion`. Adding a name replaces
-     * that machine once. This works only after the cluster's first update has completed.
+     * that machine once. This works only after the cluster's first `pulumi up` has completed.
      */
     replace?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -243,7 +243,7 @@ export interface KubeadmClusterArgs {
      */
     haproxy?: pulumi.Input<Record<string, any>>;
     /**
-     * An update renews kubeadm's certificates if they expire within this many days (1 to 300).
+     * `pulumi up` renews kubeadm's certificates if they expire within this many days (1 to 300).
      * @default 90
      */
     renewCertificatesBefore?: pulumi.Input<number>;
@@ -268,8 +268,8 @@ export interface KubeadmClusterArgs {
      */
     etcdSnapshotsKey?: pulumi.Input<string>;
     /**
-     * The etcd snapshot to restore: a path on this computer or an `s3://` URL. Setting it rebuilds all machines
-     * once, with the snapshot as the cluster's data.
+     * The etcd snapshot to restore: a path on this computer or an `s3://` URL. A new value makes the next `pulumi
+     * up` rebuild all machines and restore the snapshot.
      */
     restoreFrom?: pulumi.Input<string>;
     /**
@@ -341,8 +341,9 @@ export interface MachineUserDataArgs {
     /** The key for SSH logins. Pass its private key as `hostsKey`. */
     loginKey: KeyPair;
     /**
-     * Use 2 for new machines: it stops systemd-networkd from deleting pod routes, and sshd from blocking a bastion. The
-     * text of a revision never changes, because most clouds replace a machine whose user data changes. @default 1
+     * The version of the generated user data. Use 2 for new machines: it stops systemd-networkd from deleting pod
+     * routes, and sshd from blocking a bastion. Keep the value for existing machines, because most clouds replace a
+     * machine whose user data changes. @default 1
      */
     revision?: 1 | 2;
 }

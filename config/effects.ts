@@ -1,5 +1,6 @@
 /**
- * What `pulumi up` does to a machine. `npm run review` derives its warnings from the typed fields, never from `text`.
+ * What `pulumi up` does to a machine. `text` is only displayed; the other fields decide what `npm run review` warns
+ * about.
  */
 export interface Impact {
     readonly text: string;
@@ -16,7 +17,7 @@ export interface Impact {
     readonly irreversible?: boolean;
 }
 
-/** An `Impact` together with the machines that it affects; one line of a preview. */
+/** One line of a preview: what `pulumi up` does, and to which machines. */
 export interface Effect extends Impact {
     readonly nodes: readonly string[];
     /** What caused the effect, usually the config key that was edited; empty if unknown. */

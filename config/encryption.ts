@@ -2,8 +2,8 @@ import type { ClusterConfig } from "./clusterConfig";
 import { withApiServerVolume } from "./staticPodFiles";
 
 /**
- * The folder of the encryption keys on a control plane. It is deliberately outside the paths that are deleted when a
- * machine is reset after an interrupted join.
+ * The folder of the Secrets encryption keys on a control plane. It is separate from the other Kubernetes files, so that
+ * the keys survive the reset after an interrupted join.
  */
 const folder = "/etc/kubernetes/pulumi-kubeadm-encryption";
 
@@ -17,8 +17,8 @@ export const encryptionFlags: Readonly<Record<string, string>> = {
 };
 
 /**
- * Adds the API server flags and volume that `encryptionKeyVersion` needs. The user's flags are kept, so that validation
- * can report a conflict.
+ * Adds the API server flags and the volume that encrypting Secrets needs. Never overwrites a flag that the user set;
+ * validation reports such a conflict later.
  */
 export function withEncryption(config: ClusterConfig): ClusterConfig {
     return (config.encryptionKeyVersion ?? 0) === 0

@@ -101,8 +101,8 @@ export function readConfig(platforms: Platforms, runningVersion?: string): Clust
 }
 
 /**
- * Sets `kubernetesVersion` to the running version if the user left it out. A running cluster thus keeps its version
- * instead of getting the default for new clusters.
+ * Defaults `kubernetesVersion` to the version that the cluster runs, so that leaving the key out never causes an
+ * upgrade.
  */
 export function withRunningVersion(
     texts: Readonly<Record<string, string>>,
@@ -121,16 +121,16 @@ function stackFile(): string {
 
 /** The config keys that must be secrets but are stored in plain text. */
 function plainTextSecrets(prefix: string, texts: Readonly<Record<string, string>>): string[] {
-    // The Pulumi engine lists the encrypted keys in this variable. An inline Automation API program does not get it, so
-    // the check is skipped there.
+    // Pulumi lists the encrypted config keys in this environment variable. Skip the check if the variable is missing,
+    // as it is in an inline Automation API program.
     const encrypted = process.env.PULUMI_CONFIG_SECRET_KEYS;
     return encrypted === undefined ? [] : secretKeys(texts).filter((key) => !encrypted.includes(`"${prefix}${key}"`));
 }
 
 /**
- * Parses and validates raw config values by key. An empty string or map selects the default. `plainTextKeys` are
- * unencrypted secrets, which are reported as problems. `typed` holds the text of the stack file and the project name.
- * `subject` tells the reader of an error message where the values came from.
+ * Parses and validates raw config values. An empty string or map selects the key's default. `plainTextKeys` lists the
+ * secrets that the user forgot to encrypt. `typed` holds the text of Pulumi.STACK.yaml and the project name. `subject`
+ * names the source of the values in error messages.
  */
 export function parseConfig(
     platforms: Platforms,
@@ -140,8 +140,8 @@ export function parseConfig(
     typed = { file: "", project: "" },
     subject = `Pulumi.${stack}.yaml`,
 ): ClusterConfig {
-    // Report misplaced keys first and stop, because the other rules would see defaults in place of the misplaced
-    // values.
+    // Stop here if a key is wrongly indented or prefixed. Pulumi ignores such a key, so further errors would be
+    // misleading.
     throwAll(subject, misplacedKeys(typed.file, typed.project));
     const { given, problems, unread } = readKeys(texts);
     const platform = platforms[given.platform ?? defaults.platform];
@@ -160,8 +160,8 @@ export function parseConfig(
 }
 
 /**
- * Runs a validation rule. If the rule read a key whose value failed to parse, the rule's errors are dropped, because it
- * saw that key's default instead of the user's value.
+ * Runs a validation rule. Its errors are dropped if it read a key that failed to parse (listed in `unread`), since
+ * those errors would be about the default value.
  */
 function runRule(rule: Rule, config: ClusterConfig, platform: PlatformTraits, unread: readonly string[]): string[] {
     const accessed = new Set<string | symbol>();

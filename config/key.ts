@@ -18,14 +18,13 @@ interface KeyBase {
     /** Values that match this pattern must be Pulumi secrets. */
     readonly secretIf?: RegExp;
     /**
-     * Why the key cannot change on a running cluster. The error message puts "because this key" in front of this text.
-     * @default the key can change
+     * Set for a key that cannot change on a running cluster. Gives the reason for the error message, such as
+     * "determines the addresses of running pods". @default the key can change
      */
     readonly fixed?: string;
     /**
-     * What happens on running nodes when the value changes. Use `{}` if the effect depends on which part of the value
-     * changed; `components/changes/changeEffects.ts` then works it out. @default the key is not applied to running
-     * nodes
+     * What happens on running nodes when the value changes, such as a kubelet restart. Use `{}` if
+     * `components/changes/changeEffects.ts` computes this instead. @default the key is not applied to running nodes
      */
     readonly setting?: SettingEffect;
 }
@@ -35,12 +34,12 @@ interface Default {
     readonly default: unknown;
 }
 
-/** A key whose default is computed in `defaults.ts`. The string describes the default for the docs. */
+/** A config key whose default is computed in `defaults.ts`. `computed` describes that default for the docs. */
 interface Computed {
     readonly computed: string;
 }
 
-/** A key that stays undefined when not set. The string describes the resulting behaviour for the docs. */
+/** A config key without a default value. `absent` says, for the docs, what happens if the key is not set. */
 interface Absent {
     readonly absent: string;
 }
@@ -62,7 +61,7 @@ export type ValuesOf<K extends Keys> = {
 
 /** The names of the keys whose definition has the given field. */
 export function namesWith<K extends Keys, Field extends string>(keys: K, field: Field): NamesWith<K, Field>[] {
-    // `Object.keys` is typed as string[], but returns only the names of the keys.
+    // The cast is needed because TypeScript types `Object.keys` as string[].
     return Object.keys(keys).filter((name) => field in (keys[name] ?? {})) as NamesWith<K, Field>[];
 }
 

@@ -9,7 +9,10 @@ export function setsServingCertificate(kubelet: object, patches: Readonly<Record
     );
 }
 
-/** Whether this program signs the serving certificate of every kubelet. Autoscaling instances use self-signed ones. */
+/**
+ * Whether the cluster CA signs every kubelet's serving certificate. False with autoscaling pools, whose kubelets use
+ * self-signed certificates.
+ */
 export function areKubeletsVerifiable(config: ClusterConfig): boolean {
     return (
         autoscalingPools(config).length === 0 &&

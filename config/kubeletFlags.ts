@@ -2,10 +2,10 @@ import type { ClusterConfig } from "./clusterConfig";
 import { autoscalingPools, poolsOf } from "./pools";
 import type { ExtraArgs } from "./values/readers";
 
-/** The user's kubelet flags, by the name of a machine or an autoscaling pool. Those without flags have no entry. */
+/** The user's kubelet flags for each machine or autoscaling pool that has any, keyed by its name. */
 export type KubeletFlags = Readonly<Record<string, ExtraArgs>>;
 
-/** Merges the three levels of `kubeletExtraArgs`. A node's flag overrides its pool's, which overrides the cluster's. */
+/** Merges the `kubeletExtraArgs` of the cluster, the pool and the node. The most specific value wins. */
 export function kubeletFlagsOf(config: ClusterConfig): KubeletFlags {
     const merged = (pool: string, own?: ExtraArgs): ExtraArgs => ({
         ...(config.cloudProvider === "external" ? { "cloud-provider": "external" } : {}),
@@ -22,12 +22,12 @@ export function kubeletFlagsOf(config: ClusterConfig): KubeletFlags {
     return Object.fromEntries(entries.filter(([, flags]) => Object.keys(flags).length > 0));
 }
 
-/** Whether any node waits for a cloud controller manager that the user installs. */
+/** Whether any kubelet is configured with `--cloud-provider=external`. */
 export function hasExternalCloudProvider(config: ClusterConfig): boolean {
     return Object.values(kubeletFlagsOf(config)).some((flags) => cloudProviderOf(flags) === "external");
 }
 
-/** The cloud provider of a kubelet with these flags. */
+/** The value of `--cloud-provider` in these kubelet flags. */
 export function cloudProviderOf(flags: ExtraArgs | undefined): "external" | "none" {
     return lastValue(flags, "cloud-provider") === "external" ? "external" : "none";
 }

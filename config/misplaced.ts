@@ -11,7 +11,9 @@ interface Entry {
     readonly isInFirstDocument: boolean;
 }
 
-/** Valid provider settings that would otherwise be mistaken for this program's keys with a wrong prefix. */
+/**
+ * Settings of the AWS provider that have the same names as pulumi-kubeadm keys. Their `aws:` prefix is not a mistake.
+ */
 const providerKeys = ["aws:httpProxy", "aws:noProxy"];
 
 /** Reports keys of a stack file that Pulumi would silently ignore, each with its line and the fix. */
@@ -34,7 +36,8 @@ function entriesOf(file: string): Entry[] {
                 const parents = path.filter(isPair).map((parent) => String(parent.key));
                 const { line } = lineCounter.linePos((isScalar(key) ? key.range?.[0] : undefined) ?? 0);
                 entries.push({ key: String(key), line, parents, isInFirstDocument: index === 0 });
-                // Keys can also reach `config` through a YAML merge or an inline Pulumi ESC environment.
+                // Skip YAML anchors and inline Pulumi ESC environments: keys in them are valid outside the `config:`
+                // section.
                 const isAnchored = isMap(value) && value.anchor !== undefined && String(key) !== "config";
                 return isAnchored || ["<<", "environment"].includes(String(key)) ? visit.SKIP : undefined;
             },

@@ -47,7 +47,7 @@ export function numberOf({ type, tag, source = "" }: Scalar): bigint | number | 
 function problemsOf(path: readonly string[], node: unknown, value: unknown): string[] {
     const [key = "", flag = ""] = path;
     if (isMap(node)) {
-        // This map is one flag, written as {name, value} like in kubeadm's configuration.
+        // The user wrote a flag in kubeadm's format, {name, value}.
         if (path.length === 1 && key.endsWith("ExtraArgs") && node.has("name")) {
             return problemsOf([key, String(node.get("name"))], node.get("value", true), undefined);
         }

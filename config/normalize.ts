@@ -10,8 +10,8 @@ import { type ExtraArgs, isMap, type Json } from "./values/readers";
 type Fields = Readonly<Record<string, Json>>;
 
 /**
- * Drops null fields, and any flag or field that only repeats a value that this program enforces, so that adding one to
- * the config restarts nothing. Converts the other fields to their types: "50" becomes 50.
+ * Normalizes component settings, so that equivalent configurations cause no restart. Drops null fields, drops settings
+ * that pulumi-kubeadm enforces anyway, and converts types ("50" becomes 50).
  */
 export function normalizeSettings(config: ClusterConfig): ClusterConfig {
     const required = requiredFields(config);
@@ -35,7 +35,7 @@ export function normalizeSettings(config: ClusterConfig): ClusterConfig {
     };
 }
 
-/** Drops a leading `version = 3` from containerd's TOML, because nodes add that line. */
+/** Drops a leading `version = 3` from the user's containerd TOML, because that line is added automatically. */
 function withoutVersion(toml: string): string {
     return toml.replace(/^((?:[ \t]*(?:#.*)?\r?\n)*)[ \t]*version *= *3 *(?:#.*)?(?=\r?\n|$)/, "$1");
 }

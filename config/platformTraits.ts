@@ -3,8 +3,8 @@ import type { ClusterConfig } from "./clusterConfig";
 /** The properties of a platform that config validation and change analysis depend on. */
 export interface PlatformTraits {
     /**
-     * The names of the machines that run HAProxy or kubectl. They are neither nodes nor etcd members, but the config
-     * key `replace` accepts them.
+     * The names of the load balancers and of the machine that runs kubectl. Like nodes, they may be named in the
+     * `replace` list.
      */
     readonly machinesInFront: (config: ClusterConfig) => readonly string[];
     /** The config key that sets machine sizes. */

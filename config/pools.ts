@@ -11,7 +11,7 @@ export interface Pool {
     /** Node names in numeric order, excluding those in `withoutNodes`. */
     readonly nodes: readonly string[];
     readonly labels: Labels;
-    /** "key=value:Effect" or "key:Effect". */
+    /** Taints, as "key=value:Effect" or "key:Effect". */
     readonly taints: readonly string[];
     /** KubeletConfiguration fields that override the cluster-wide ones. */
     readonly kubelet: Readonly<Record<string, Json>>;
@@ -67,7 +67,7 @@ export function hasOneNode(config: PoolConfig): boolean {
     return poolsOf(config).flatMap(({ nodes }) => nodes).length === 1 && autoscalingPools(config).length === 0;
 }
 
-/** The autoscaling pools, in config order. `maxUnavailable` is resolved against each pool's maximum size. */
+/** The autoscaling pools, in config order. A percentage in `maxUnavailable` refers to the pool's maximum size. */
 export function autoscalingPools({ workerPools: pools }: Pick<PoolConfig, "workerPools">): AutoscalingPool[] {
     return Object.entries(pools).flatMap(
         ([name, { autoscaling, labels, taints, kubelet, containerd, maxUnavailable }]) =>
@@ -97,7 +97,7 @@ export function poolOfName(name: string): string {
     return name.replace(/-\d+$/, "");
 }
 
-/** The names of all nodes that the pool counts imply, including those in `withoutNodes`. */
+/** All node names from POOL-1 to POOL-count, even those that the user removed with `withoutNodes`. */
 export function numberedNodes(config: PoolConfig): string[] {
     return poolsOf({ ...config, withoutNodes: [] }).flatMap(({ nodes }) => nodes);
 }

@@ -1,6 +1,4 @@
-/**
- * The Pulumi project name. It prefixes the keys in stack files, and the npm commands use it to find keys and machines.
- */
+/** The Pulumi project name, which is the prefix of each config key, as in `pulumi-kubeadm:platform`. */
 export const projectName = "pulumi-kubeadm";
 
 /**

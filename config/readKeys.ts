@@ -50,7 +50,6 @@ export function secretKeys(texts: Readonly<Record<string, string>>): string[] {
         .map(([name]) => name);
 }
 
-/** Whether a name is that of a config key. */
 export function isKey(key: string): key is keyof typeof keys {
     return names.includes(key);
 }

@@ -37,8 +37,8 @@ export const filesVolume = "control-plane-files";
 type Files = ClusterConfig["controlPlaneFiles"];
 
 /**
- * The host directory of `controlPlaneFiles`, relative to /etc/kubernetes. It is named by a hash of the contents, so a
- * component that fails to start with new files can be rolled back to its old manifest and old files.
+ * The host directory of `controlPlaneFiles`, relative to /etc/kubernetes. Its name is a hash of the contents, so the
+ * old files stay available for a rollback.
  */
 export function hostFolder(files: Files): string {
     const content = JSON.stringify(Object.entries(files).sort());
@@ -83,7 +83,10 @@ export function filePatches(
     );
 }
 
-/** File name of a component's `controlPlaneFiles` patch. A preview uses it to explain why the component restarts. */
+/**
+ * The file name of the kubeadm patch that mounts `controlPlaneFiles` into a component. Previews show this name as the
+ * reason for a restart.
+ */
 export function filePatch(pod: StaticPod): string {
     return `${componentOf[pod]}-controlPlaneFiles.json`;
 }

@@ -12,7 +12,7 @@ const defaultSignals = [
     "imagefs.inodesFree",
 ];
 
-/** Describes settings that their components accept, but that are probably mistakes. */
+/** Warnings about settings that are valid but probably mistakes. */
 export function configWarnings(config: ClusterConfig): string[] {
     return [
         ...evictionWarnings("kubelet", new FieldReader([config.kubelet])),

@@ -4,7 +4,10 @@ const { provider } = require("@pulumi/pulumi");
 const { ComponentProvider } = require("@pulumi/pulumi/provider/experimental");
 require("../scripts/runInOnePiece")(module, "index.ts");
 
-/* Validation errors reject only `accepted()`. If they rejected an output, the SDK would print a serialization error. */
+/*
+ * Reports invalid arguments through `accepted()`, and leaves the outputs pending. A rejected output would make the
+ * Pulumi SDK print a confusing serialization error.
+ */
 class KubeadmCluster extends module.exports.KubeadmCluster {
     accepted() {
         return super.getData();

@@ -3,7 +3,7 @@ import { isObject, known, type Resource } from "./resource";
 
 export const clusterType = "pulumi-kubeadm:index:KubeadmCluster";
 
-/** The settings of a cluster's API server that rules check. */
+/** The API server settings that the policy pack checks. */
 export interface ApiServer {
     /** For example `v1.37.1`. */
     readonly version: string;
@@ -19,7 +19,7 @@ export function isFirstControlPlane({ type, name }: Resource): boolean {
     return type === "kubeadm:index:Node" && /(^|-)control-plane-1$/.test(name);
 }
 
-/** Reads the settings from the inputs of a first control plane, or from the outputs of a KubeadmCluster. */
+/** Reads the API server's version and flags from a Pulumi resource: the first control plane, or a KubeadmCluster. */
 export function apiServerOf(resource: Resource): ApiServer | undefined {
     if (resource.type === clusterType) {
         // The cast is safe: KubeadmCluster either omits this output or registers a plain ApiServer value.

@@ -12,7 +12,7 @@ const levels = ["advisory", "mandatory", "disabled"];
  */
 export type Levels = Readonly<Record<string, string | Readonly<Record<string, unknown>>>>;
 
-/** Reads the levels from the text of a stack file. Throws if they are invalid. */
+/** Reads the policies' enforcement levels from the text of a stack file. Throws if they are invalid. */
 export function levelsIn(text: string): Levels {
     const { config } = parse(text) as { readonly config?: Readonly<Record<string, unknown>> };
     const given = config?.[key];

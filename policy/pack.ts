@@ -31,8 +31,8 @@ function policyOf(rule: Rule): ResourceValidationPolicy {
 }
 
 /**
- * Checks a KubeadmCluster's outputs if its control plane's configuration is unknown in the preview, as it is until the
- * machines have addresses. This lets a violation stop `pulumi up` before any machine is created.
+ * Applies an API server policy to each KubeadmCluster whose control plane could not be checked, because its machines do
+ * not exist yet. A violation thus stops `pulumi up` before any machine is created.
  */
 function checkRemainingClusters({ problems }: Rule): StackValidation {
     return (stack, reportViolation) => {

@@ -8,7 +8,7 @@ export interface Resource {
 /** One policy of the pack. */
 export interface Rule {
     readonly name: string;
-    /** The requirement and its reason. */
+    /** What the policy requires, and why. */
     readonly description: string;
     readonly enforcementLevel: "mandatory" | "advisory";
     /** Set for rules about API server settings. These rules also check the Pulumi outputs of a KubeadmCluster. */

@@ -1,7 +1,7 @@
 "use strict";
 /*
- * Runs before every command. It rejects an unsupported Node version and flags that npm did not pass on, and in a git
- * clone it installs missing npm packages. It uses no dependencies, and only syntax that every Node version can parse.
+ * Runs before every command: checks the Node version, detects flags that npm swallowed because "--" was missing, and
+ * installs missing npm packages. Written in ES5 without dependencies, so that any Node version can run it.
  */
 var childProcess = require("child_process");
 var fs = require("fs");
@@ -39,7 +39,7 @@ function checkFlags() {
     var refusal = require("./npm-flags.js").currentRefusal();
     if (refusal !== undefined) {
         console.error(refusal);
-        // Not 1, which means "unhealthy" for status and "refused" for review.
+        // Exit with 2, because the `status` and `review` commands use 1 for their own results.
         process.exit(2);
     }
 }
@@ -59,8 +59,8 @@ function arePackagesInstalled() {
 }
 
 /*
- * Runs `npm ci` if packages are missing. Does nothing if this package is a dependency of a user's project, in which
- * case it has no lock file.
+ * Runs `npm ci` if packages are missing. Does nothing without a lock file, as when pulumi-kubeadm is installed as a
+ * dependency.
  */
 function installPackages() {
     if (!fs.existsSync(path.join(root, "package-lock.json")) || arePackagesInstalled()) {

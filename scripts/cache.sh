@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sourced: the cache folder, which all runs and checkouts share, and its lock.
+# Defines the cache folder, which all checkouts share, and a lock for it. Other scripts source this file.
 
 CACHE=${PULUMI_KUBEADM_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/pulumi-kubeadm}
 export PULUMI_KUBEADM_CACHE=$CACHE

@@ -25,6 +25,7 @@ function declarationsOf(fileName: string): string {
         const messages = diagnostics.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, " "));
         throw new Error(`cannot generate the declarations of ${fileName}: ${messages.join("; ")}`);
     }
-    // The modules share one file, so imports are dropped. Private members would clash with those of a user's subclass.
+    // Drop imports, since all declarations end up in one file. Drop private members, which could clash with names in a
+    // user's subclass.
     return outputText.replace(/^(import .*;|export \{\};|( +\/\*\*.*\*\/\n)? +private .*;)\n/gm, "");
 }

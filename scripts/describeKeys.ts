@@ -26,7 +26,7 @@ export function schema(): Record<string, { description: string; default: unknown
         const hint = example === undefined ? "" : `; for example ${example}`;
         return {
             description: summary + (key.secret === true ? `; set it with pulumi config set --secret ${name}` : hint),
-            // Pulumi requires a value for any key that has no default.
+            // Use "" if there is no default. Otherwise Pulumi would treat the key as required.
             default: "default" in key ? key.default : "",
         };
     });

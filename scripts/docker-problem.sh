@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sourced: checks that this computer's Docker can run local machines, before anything is downloaded for them.
+# Functions that check whether this computer's Docker can run the cluster's machines as containers.
 
 readonly engine="Docker Engine on this computer: https://docs.docker.com/engine/install"
 readonly unreachable="whose containers are unreachable at their IP addresses"
@@ -17,7 +17,7 @@ docker_problem() {
   elif [[ $info == *"permission denied"* ]]; then
     echo "user $user has no permission to use Docker; run: sudo usermod -aG docker $user, then log in again"
   elif [[ $(docker_endpoint) != unix:///var/run/docker.sock || $info == *Desktop* ]]; then
-    # Starting a local daemon would not help: the client would not use it.
+    # The Docker client points at another daemon, so starting the local one would not help.
     echo "the daemon of the selected Docker context does not respond: ${info##*$'\n'}; start it, or select the local daemon with: docker context use default"
   elif ! command -v dockerd >/dev/null; then
     installation_problem
@@ -47,7 +47,7 @@ daemon_problem() {
   fi
 }
 
-# Prints why a stack without localSshPort would not reach its machines.
+# Prints an error if this computer cannot reach container IPs directly, as with Docker Desktop.
 route_problem() {
   if [[ $(docker info --format '{{.OperatingSystem}}' 2>/dev/null) == *"Docker Desktop"* ]]; then
     echo "this is Docker Desktop, $unreachable; add pulumi-kubeadm:localSshPort: 16022 to the stack file (docs/local.md)"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sourced: installs and starts Docker if needed, and stops a daemon that was started here. Requires cache.sh.
+# Functions that install, start and stop the Docker daemon. Source cache.sh first.
 
 # shellcheck source=scripts/docker-problem.sh
 source "$(dirname "${BASH_SOURCE[0]}")/docker-problem.sh"
@@ -70,8 +70,7 @@ stop_docker_daemon() {
   fi
 }
 
-# Waits up to 30 s for the daemon that was started here to exit, since a new one cannot start before then. During its
-# shutdown, the daemon waits up to 10 s for each container that does not stop.
+# Waits up to 30 s for the daemon from start_docker_daemon to exit. A new daemon cannot start until it has.
 wait_for_daemon_exit() {
   local _
   for _ in {1..300}; do
@@ -80,8 +79,8 @@ wait_for_daemon_exit() {
   done
 }
 
-# Whether the daemon that was started here is running. The process name is checked too, because a killed daemon leaves
-# its PID file behind and the PID may have been reused.
+# Whether the daemon from start_docker_daemon is running. The process name is checked too, because a killed daemon
+# leaves its PID file behind and the PID may have been reused.
 started_daemon_runs() {
   [[ -s $dockerd_pid && $(cat "/proc/$(<"$dockerd_pid")/comm" 2>/dev/null) == dockerd ]]
 }

@@ -53,8 +53,8 @@ architecture() {
   esac
 }
 
-# missing SOFTWARE: prints a download task for each file or image that the mirror lacks. Even a mirror marked complete
-# may lack some, if an earlier release filled it.
+# missing SOFTWARE: prints a download task for each file or image that the mirror lacks. Each file is checked, because
+# an older release may have marked the mirror complete with fewer files.
 missing() {
   local kind path
   while read -r kind path _; do

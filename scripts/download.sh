@@ -1,20 +1,19 @@
 #!/usr/bin/env bash
-# Sourced: downloads a file and reports the progress.
+# Functions that download a file and report the progress.
 
 # shellcheck source=scripts/progress.sh
 source "$(dirname "${BASH_SOURCE[0]}")/progress.sh"
 # Gives up on a site that sends almost nothing for 20 s.
 curl=(curl --fail --show-error --location --retry 3 --connect-timeout 10 --speed-limit 1000 --speed-time 20)
 
-# download_with_progress TASK URL FILE
+# download_with_progress TASK URL FILE: downloads URL to FILE, and reports the progress under the name TASK.
 download_with_progress() {
   progress "$1" by-time "downloading ${2##*/}"
   "${curl[@]}" --progress-bar --output "$3" "$2" 2>&1 | report_percent "$1" "${2##*/}" || return
   progress "$1" 100
 }
 
-# report_percent TASK FILE: reads curl's progress bar, which is redrawn after each carriage return, and prints curl's
-# last error.
+# report_percent TASK FILE: turns curl's progress bar on stdin into progress reports. Prints curl's last error, if any.
 report_percent() {
   local line last=-1 error=""
   while IFS= read -r -d $'\r' line || [[ -n $line ]]; do

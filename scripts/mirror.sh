@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Sourced by the scripts that fill the mirror, a folder that holds each official file under its HOST/PATH.
+# Functions for filling the mirror: a local folder that stores the download https://HOST/PATH as the file HOST/PATH.
 
 # shellcheck source=scripts/cache.sh
 source "$(dirname "${BASH_SOURCE[0]}")/cache.sh"
 MIRROR=$CACHE/mirror
 
-# mirror_is_complete KUBERNETES ARCH ORIGIN: whether the mirror was filled for this version, either from ORIGIN (such as
-# another mirror's URL) or from the official sites. Offline builds use the version `shared` for common files.
+# mirror_is_complete KUBERNETES ARCH ORIGIN: whether the mirror has all files of this version, from the official sites
+# or from ORIGIN (such as another mirror's URL). Pass `shared` as the version for the files that all versions use.
 mirror_is_complete() {
   local origin
   origin=$(cat "$MIRROR/.complete/$1-$2" 2>/dev/null) || return 1

@@ -16,7 +16,10 @@ const npmSwitches = words(`audit color foreground-scripts fund if-present ignore
     prefer-offline progress strict-ssl timing unicode unsafe-perm update-notifier workspaces`);
 const npmValues = words(`cache cafile globalconfig https-proxy loglevel logs-dir logs-max node-options noproxy prefix
     proxy registry script-shell userconfig workspace`);
-/** Settings that npm always exports as npm_config_* variables, so they do not indicate a flag. */
+/**
+ * npm always exports these settings as npm_config_* variables, so their presence does not mean that the user typed a
+ * flag.
+ */
 const alwaysExported = words("allow-scripts global-prefix init-module local-prefix node-gyp npm-version user-agent");
 /** Maps npm's long flag names back to the short flags that the user typed, since npm logs only the long names. */
 const shortFlags = new Map(Object.entries({ "--no-yes": "-n", "--long": "-l", "--call": "-c", "--parseable": "-p" }));
@@ -53,7 +56,7 @@ function correctedCommand(script, { before, after }) {
     }
     const command = ["start", "stop", "test"].includes(script) ? `npm ${script}` : `npm run ${script}`;
     const own = before.filter((word, index) => index > before.indexOf(script) || isFlag(word));
-    // In "kubectl exec POD -- COMMAND" the separator is kubectl's.
+    // In "kubectl exec POD -- COMMAND" the "--" is meant for kubectl, so keep it in the suggested command.
     const separator = script === "kubectl" && after.length > 0 && !own.every(isFlag) ? ["--"] : [];
     const args = [...own, ...separator, ...after];
     const stack = args.includes("--stack") ? (args.splice(args.indexOf("--stack"), 2)[1] ?? "NAME") : undefined;
@@ -61,8 +64,8 @@ function correctedCommand(script, { before, after }) {
     if (script === "start" && args.includes("--dry-run")) {
         return `${prefix}npm run review`;
     }
-    // These kubectl flags cannot be reconstructed from npm's log: it shows -f as --force, and --dry-run=VALUE as two
-    // words, which kubectl would read differently.
+    // npm's log distorts two kubectl flags: -f appears as --force, and --dry-run=VALUE as two words. The original
+    // command is then unknown.
     const isUncertain = script === "kubectl" && (args.includes("--force") || args.includes("--dry-run"));
     if (!before.includes(script) || isUncertain || /secret|passw|token|auth/i.test(args.join(" "))) {
         return `${prefix}${command} -- ARGUMENTS`;
@@ -124,8 +127,8 @@ function loggedArguments(npm) {
 }
 
 /**
- * Infers the flags from the npm_config_* variables, ignoring those set by npm's own environment or by an .npmrc. This
- * is the fallback if npm has no log (logs-max=0, or a read-only home folder).
+ * Guesses the user's flags from the npm_config_* variables, if npm wrote no log. Ignores settings that come from the
+ * shell's environment or from an .npmrc.
  */
 function inferredArguments(environOfNpm, env) {
     const nameOf = (key) => key.toLowerCase().replace("npm_config_", "").replaceAll("_", "-");
@@ -139,7 +142,8 @@ function inferredArguments(environOfNpm, env) {
         ...environOfNpm.split("\0").filter((line) => /^npm_config_/i.test(line)),
         ...files.flatMap((file) => read(file).split("\n")),
     ].map((line) => /^\s*([\w.-]*)(?:\s*=\s*(\S*))?/.exec(line));
-    // Whether a setting comes from the environment or an .npmrc, unless a flag has changed it from false to true.
+    // Whether a setting came from the environment or an .npmrc, not from a flag. If it is false there but true now, a
+    // flag must have set it.
     const isAmbient = (key) =>
         ambient.some(
             ([, name, value]) =>
@@ -152,7 +156,7 @@ function inferredArguments(environOfNpm, env) {
 }
 
 /**
- * The error message about swallowed flags for the npm script that started this process; undefined if there are none.
+ * An error message if npm kept flags that were meant for this script, because "--" was missing; otherwise undefined.
  */
 function currentRefusal() {
     const script = process.env.npm_lifecycle_event;
@@ -167,8 +171,8 @@ function currentRefusal() {
 }
 
 /**
- * The check for systems without /proc, such as macOS, where npm's log and environment cannot be read. It skips other
- * package managers, because they pass all flags on.
+ * Detects flags that npm did not pass on, on systems without /proc such as macOS. Other package managers pass all flags
+ * on, and need no check.
  */
 function refusalWithoutProc(env) {
     const isNpm = env.npm_config_user_agent?.startsWith("npm/");

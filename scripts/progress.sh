@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sourced: progress reporting. Under the CLI, each task writes to its own file in the folder $PROGRESS, and
+# Functions that report progress. Under the CLI, each task writes to its own file in the folder $PROGRESS, and
 # cli/setup/progress.ts shows the total. Without the CLI, progress is printed to stderr.
 
 # Maps each task to the value of $SECONDS when its last line was printed.
@@ -15,7 +15,7 @@ progress() {
   fi
 }
 
-# planned TASK...: with ONLY_PLAN set, prints the tasks that the script would do, and exits.
+# planned TASK...: in a dry run (ONLY_PLAN is set), prints the task names and exits. Otherwise does nothing.
 planned() {
   [[ -z ${ONLY_PLAN:-} ]] || {
     (($# == 0)) || printf '%s\n' "$@"

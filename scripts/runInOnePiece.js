@@ -4,10 +4,13 @@ const { readFileSync } = require("node:fs");
 const { join, relative } = require("node:path");
 
 const root = join(__dirname, "..");
-// Only the package.json of a release tarball lists bundles, so files in a clone's dist/ never shadow its source.
+// Prebuilt bundles are listed only in a release tarball. A git clone lists none, so it always runs its current source.
 const { bundles = {} } = require("../package.json");
 
-/** Runs `entryPoint`, a file in the folder of the module `caller`, as that module's code. */
+/**
+ * Bundles `entryPoint` and runs it in place of the module `caller`, which receives its exports. The path is relative to
+ * that module.
+ */
 module.exports = function runInOnePiece(caller, entryPoint) {
     const source = join(caller.path, entryPoint);
     const prebuilt = bundles[relative(root, source)];

@@ -4,8 +4,8 @@
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit
 
-# A command that prepares this computer as `npm start` does, then runs the program after "--". The loop below passes on
-# the runner's --online or --offline flag.
+# A command prefix that installs Pulumi and other missing software, then runs the program after "--". The loop adds
+# --online or --offline if this script was given one.
 prepare=(node cli/bin.js prepare)
 for argument; do
   [[ $argument != --@(online|offline) ]] || prepare+=("$argument")

@@ -89,8 +89,8 @@ clean_up() {
   [[ ! -e $RUN/unfinished ]] || exit 1
 }
 
-# Starts keeper.sh, which runs the test and cleans up, and follows its log until it exits. Meanwhile this script locks
-# the file `awaited`. If this script is interrupted or killed, keeper.sh sees that lock released and cleans up early.
+# Starts keeper.sh (the test and its cleanup) in the background, and follows its log. keeper.sh watches this script's
+# lock on $RUN/awaited, and starts cleaning up if this script is interrupted or killed.
 await_keeper() {
   local from
   from=$(($(wc --bytes <"$RUN/log") + 1))

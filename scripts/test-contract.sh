@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the contract tests, or the named files, against the command plugin on PATH.
+# Runs the contract tests, or the named test files. They need Pulumi's `command` provider plugin on PATH.
 set -o errexit -o nounset -o pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."

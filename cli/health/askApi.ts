@@ -16,7 +16,7 @@ export interface Access {
     readonly key: Buffer;
 }
 
-/** The fields of the program's own kubeconfig that are used. */
+/** The kubeconfig fields that are needed to connect to the API server. */
 interface Kubeconfig {
     readonly clusters: readonly [
         { readonly cluster: { readonly server: string; readonly "certificate-authority-data": string } },

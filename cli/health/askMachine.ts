@@ -23,7 +23,7 @@ const servicesOf: Readonly<Record<Role, readonly string[]>> = {
     worker: ["kubelet", "containerd"],
     etcd: ["etcd"],
     "load-balancer": ["haproxy"],
-    // A bastion needs only sshd, which must be running if the machine sends a report at all.
+    // No services are checked on a bastion: it needs only sshd, and the check itself runs over SSH.
     bastion: [],
 };
 
@@ -33,7 +33,7 @@ export async function askMachine(machine: DescribedMachine): Promise<Result<Mach
     return reportFrom(await runAsRoot(machine, { command: "bash -s -- inspect", input, limitSeconds: reportSeconds }));
 }
 
-/** Parses the report in the output of ssh, or returns why there is none. */
+/** Parses a machine's health report from the SSH output, or returns the error. */
 export function reportFrom({ code, stdout, stderr }: SshResult): Result<MachineReport> {
     if (code !== 0) {
         const seen = /^ *seen: *(.*)$/m.exec(stderr)?.[1];

@@ -8,7 +8,7 @@ export interface NodeObject {
     readonly message: string;
     /** Other conditions that affect pods, with their messages: "DiskPressure: kubelet has disk pressure". */
     readonly pressures: readonly string[];
-    /** Without the leading v. */
+    /** The kubelet's version without the leading v, such as 1.37.1. */
     readonly kubeletVersion: string;
     /** False if the node is cordoned. */
     readonly isSchedulable: boolean;

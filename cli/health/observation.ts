@@ -14,13 +14,13 @@ export interface Observation {
     readonly at: Date;
     readonly machines: ReadonlyMap<string, Result<MachineReport>>;
     readonly api: Result<ApiAnswer>;
-    /** Whether the API server was not queried because this computer has no route to it. */
+    /** True if the API server check was skipped, because this computer has no route to the API server. */
     readonly isCutOff: boolean;
     /** When the certificate in the stack's kubeconfig expires; undefined if it cannot be read. */
     readonly kubeconfigEnd: Date | undefined;
 }
 
-/** A machine's report; undefined if it sent none. */
+/** The health report collected from a machine over SSH; undefined if that failed. */
 export function reportOf(seen: Observation, machine: string): MachineReport | undefined {
     const result = seen.machines.get(machine);
     return result === undefined ? undefined : valueOf(result);

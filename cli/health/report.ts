@@ -49,7 +49,10 @@ export type EtcdAnswers = Readonly<Record<string, string>>;
 export interface Snapshots {
     /** systemd's ActiveState of the timer; empty without a schedule. */
     readonly schedule: string;
-    /** systemd's Result of the last scheduled run, "success" before the first; empty without a schedule. */
+    /**
+     * systemd's Result of the last scheduled snapshot. It is "success" if none has run yet, and empty if snapshots are
+     * not scheduled.
+     */
     readonly lastRun: string;
     /** When the newest snapshot was taken; undefined when there is none. */
     readonly newest: Date | undefined;
@@ -69,9 +72,7 @@ export interface Network {
     readonly hasPolicies: boolean;
 }
 
-/**
- * A managed file that was changed or deleted, or a static pod manifest that the program does not manage ("unknown").
- */
+/** A file that was changed or deleted after `pulumi up` wrote it, or a static pod manifest that someone else added. */
 export interface ChangedFile {
     readonly path: string;
     readonly state: "changed" | "missing" | "unknown";
@@ -94,9 +95,7 @@ export interface MachineReport {
     readonly delaysShutdown?: boolean;
     /** Present if installed OS updates require a reboot. */
     readonly needsReboot?: true;
-    /**
-     * Present if the machine has the file that names the cluster that owns it. Only platform `hosts` writes that file.
-     */
+    /** Present if the machine has an ownership file, which marks an existing machine as used by a cluster. */
     readonly isClaimed?: true;
     readonly backends: readonly Backend[];
     /** Whether the machine holds the virtual address now; undefined if it is not configured for one. */

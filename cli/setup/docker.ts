@@ -4,7 +4,7 @@ import { ReportedError } from "../stack/command";
 import { capture } from "../stack/process";
 import { isLinux, requireLocalSupport } from "./system";
 
-/** Installs and starts Docker if needed. Fails if this Docker cannot run the machines of platform local. */
+/** Installs and starts Docker if needed. Fails if this Docker cannot run the machines of platform `local`. */
 export async function ensureDocker(): Promise<void> {
     requireLocalSupport();
     await call("ensure_docker");

@@ -31,10 +31,7 @@ function finishedSeconds({ task, percent, runningSeconds }: TaskProgress): numbe
     return percent === "by-time" ? Math.min(runningSeconds, seconds * 0.9) : (seconds * percent) / 100;
 }
 
-/**
- * Estimates the time left from the speed so far. Adding 120 s to both `elapsed` and `finished` keeps the first
- * estimates from jumping.
- */
+/** Estimates the time left from the speed so far. The 120 s terms smooth the estimate while little work is done. */
 export function secondsLeft(total: number, finished: number, elapsed: number): number {
     return Math.floor(((total - finished) * (elapsed + 120)) / (finished + 120));
 }

@@ -9,7 +9,10 @@ import { useToolchain } from "./toolchain";
 export interface OpenOptions {
     /** Creates the stack in the user's backend if it is missing there. */
     readonly creates?: boolean;
-    /** Continues even if a leftover kubeconfig or encrypted config values suggest that the stack's state was lost. */
+    /**
+     * Skips the check for a lost Pulumi state, which fails if a stack has a kubeconfig or encrypted config values but
+     * no state.
+     */
     readonly acceptsLostState?: boolean;
 }
 
@@ -23,7 +26,7 @@ export async function openStack(stack: Stack, options: OpenOptions = {}): Promis
     if (options.acceptsLostState !== true) {
         refuseMissingState(stack);
     }
-    // The state is not read here, so that `stack import` still works if the state is damaged.
+    // Pass an empty Pulumi state instead of reading it, so that `pulumi stack import` can still repair a damaged state.
     await useToolchain(await chooseSource(readSummary(stack, "")));
     useBackend(stack);
     await ensureStack(stack, options.creates === true ? "create" : "find");

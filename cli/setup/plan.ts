@@ -8,7 +8,7 @@ import { planToolchain } from "./toolchain";
 
 /** What must be downloaded or built before a stack can be updated. */
 export interface Plan {
-    /** Tasks, named as in costs.ts. */
+    /** The names of the downloads and builds to run. costs.ts estimates the time and size of each. */
     readonly work: readonly string[];
     /** Why some of the software cannot be downloaded or built. */
     readonly problems: readonly string[];

@@ -10,7 +10,7 @@ import { downloadTarget, isLinux, needsLocalMachines, requireLocalSupport } from
 const machineImage = { path: "scripts/machine-image.sh" };
 
 /**
- * Installs what the stack's platform needs on this computer: OpenSSH, and for platform local Docker and the machine
+ * Installs what the stack's platform needs on this computer: OpenSSH, and for platform `local` Docker and the machine
  * image.
  */
 export async function preparePlatform(source: Source, summary: StackSummary): Promise<void> {

@@ -13,7 +13,9 @@ const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 let display: { readonly folder: string; readonly timer: NodeJS.Timeout } | undefined;
 
-/** Shows the progress of these tasks while the action runs. A nested call only runs the action. */
+/**
+ * Shows the progress of these tasks while `action` runs. If a progress line is already shown, no second one is started.
+ */
 export async function withProgress<T>(work: readonly string[], action: () => Promise<T>): Promise<T> {
     if (work.length === 0 || display !== undefined) {
         return action();

@@ -33,6 +33,6 @@ export async function planScript({ path, args = [], env = {} }: ScriptCall): Pro
     if (exitCode !== 0) {
         return { work: [], problems: [stderr.trim().replaceAll("\n", " ") || `${path} exited with code ${exitCode}`] };
     }
-    // Skip paths: a script with nothing to do prints its output folder instead of task names.
+    // Each output line is a task name, except for an absolute path, which a script prints when it has nothing to do.
     return { work: stdout.split("\n").filter((line) => line !== "" && !line.startsWith("/")), problems: [] };
 }

@@ -17,13 +17,14 @@ export interface Source {
 }
 
 /**
- * Chooses whether to download software (online) or build it (offline). The first of these decides: --online or
- * --offline, PULUMI_KUBEADM_SOURCE, a configured mirror (means online), whether the official sites respond. Sets
- * PULUMI_KUBEADM_SOURCE, PULUMI_KUBEADM_CACHE and, for a mirror, BASE_URL for child processes.
+ * Chooses whether to download software (online) or build it (offline). In order of precedence: the --online or
+ * --offline flag, then PULUMI_KUBEADM_SOURCE. Without either, it downloads if a mirror is configured or the official
+ * sites respond. The choice is exported to child processes as environment variables.
  */
 export async function chooseSource(summary: StackSummary, asked?: SourceMode): Promise<Source> {
     const { mirror } = summary;
-    // A file:// mirror is on this computer only for platform local. Otherwise it is a folder on each machine.
+    // Ignore a file:// mirror unless the machines are local containers. For remote machines, that path is not on this
+    // computer.
     const usesMirror = mirror !== "" && (!mirror.startsWith("file://") || needsLocalMachines(summary));
     if (usesMirror) {
         process.env["BASE_URL"] = mirror;
@@ -35,7 +36,7 @@ export async function chooseSource(summary: StackSummary, asked?: SourceMode): P
     return source;
 }
 
-/** Prints whether this computer downloads or builds software, and why. Only platform `local` needs Kubernetes here. */
+/** Prints whether this computer downloads or builds its software, and why. */
 export function announceSource({ mode, reason }: Source, summary: StackSummary): void {
     const software = needsLocalMachines(summary) ? "Pulumi and Kubernetes are" : "Pulumi is";
     const origin = mode === "online" ? `official ${software} downloaded` : `${software} built from package registries`;
@@ -53,7 +54,8 @@ function requestedSource(mode: string): Source {
 }
 
 /**
- * Chooses online if the official sites respond, else offline. Requests are retried only if no offline build is cached.
+ * Chooses to download (online) if the official sites respond, and to build (offline) otherwise. Failed requests are
+ * retried, unless an offline build is already cached.
  */
 async function detectSource(): Promise<Source> {
     if (!isLinux()) {

@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import type { SourceMode } from "./source";
 
-/** What `addSourceOptions` adds to a command's options. */
+/** The parsed --online or --offline flag. */
 export interface SourceOptions {
     readonly source?: SourceMode;
 }

@@ -16,7 +16,7 @@ export function requireLinux(subject: string, alternative: string): void {
     }
 }
 
-/** Throws unless this computer can run the machines of platform local. */
+/** Throws unless this computer can run the machines of platform `local`. */
 export function requireLocalSupport(): void {
     requireLinux("platform local", "use platform hosts or aws");
 }

@@ -13,16 +13,16 @@ export function builtInBackend({ folder }: Stack): string {
 }
 
 /**
- * The path of the symlink to the archive from the last `destroy`. The link exists until the stack is recreated. The "@"
- * in its name avoids a clash with any stack's folder.
+ * The path of a symlink to the files that the last `destroy` archived. Its name contains "@", so that it cannot clash
+ * with a stack's folder.
  */
 export function lastArchive({ folder, name }: Stack): string {
     return join(dirname(folder), `.${name}@stopped`);
 }
 
 /**
- * The URL of the backend that the user has selected; undefined if there is none. If only Pulumi can find out the URL,
- * returns a description for messages instead, such as "the backend of pulumi login".
+ * The URL of the Pulumi backend that the user has selected; undefined if there is none. If the URL is not known,
+ * returns a description for error messages.
  */
 export function userBackend(stack: Stack): string | undefined {
     const url = variable("PULUMI_BACKEND_URL");
@@ -70,9 +70,7 @@ export function backendProblem(stack: Stack): string | undefined {
         : `the organization of ${qualifiedName} is in Pulumi Cloud, and you are not logged in; run pulumi login, or leave out ${organization}`;
 }
 
-/**
- * Whether the user has set a passphrase. An empty PULUMI_CONFIG_PASSPHRASE counts, since Pulumi prefers it to a file.
- */
+/** Whether the user has set a Pulumi passphrase. As in Pulumi, an empty PULUMI_CONFIG_PASSPHRASE counts as set. */
 export function hasOwnPassphrase(): boolean {
     return "PULUMI_CONFIG_PASSPHRASE" in process.env || variable("PULUMI_CONFIG_PASSPHRASE_FILE") !== undefined;
 }

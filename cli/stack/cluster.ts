@@ -41,7 +41,10 @@ export interface Connections {
 export interface Cluster extends Connections {
     /** `host:port` of the API server, as the nodes see it. */
     readonly endpoint: string;
-    /** The name of its KubeadmCluster component, made unique within the stack; undefined if it is not a component. */
+    /**
+     * The name of the cluster's KubeadmCluster resource, with a suffix if several share that name. Undefined if the
+     * cluster is configured by a stack file.
+     */
     readonly component: string | undefined;
     readonly facts: Facts;
     readonly nodes: readonly NodeFacts[];

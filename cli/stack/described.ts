@@ -25,7 +25,9 @@ export interface Described {
     readonly hasFlannel: boolean;
     /** The names of the machines that run an etcd member. */
     readonly etcdMembers: readonly string[];
-    /** Present if each machine should have a file that names the cluster that owns it, as on platform `hosts`. */
+    /**
+     * Present if each machine should have an ownership file, which marks it as used by this cluster (platform `hosts`).
+     */
     readonly claimsMachines?: true;
     /** The version of external etcd. */
     readonly etcdVersion?: string;
@@ -34,7 +36,7 @@ export interface Described {
 /** All roles, in the order in which machines are listed. */
 export const roles: readonly Role[] = ["load-balancer", "bastion", "control-plane", "etcd", "worker"];
 
-/** The desired state of a cluster whose key files are in `keyFolder`. */
+/** Builds a cluster's desired state from its stack outputs. `keyFolder` holds the SSH keys for its machines. */
 export function describeCluster(cluster: Cluster, keyFolder: string): Described {
     const { facts, nodes, endpoint } = cluster;
     const machines = cluster.machines

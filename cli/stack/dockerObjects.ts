@@ -1,7 +1,7 @@
 import { projectName } from "../../config/projectName";
 import { capture } from "./process";
 
-/** The ids of the containers or networks of a cluster on platform local. Stopped containers are included. */
+/** The ids of the containers or networks of a cluster on platform `local`. Stopped containers are included. */
 export async function dockerObjects(kind: "containers" | "networks", clusterName: string): Promise<string[]> {
     const list = kind === "containers" ? ["ps", "--all"] : ["network", "ls"];
     const filter = `label=${projectName}=${projectName}-${clusterName}`;

@@ -41,9 +41,8 @@ export async function hasStack(stack: Stack): Promise<boolean> {
 }
 
 /**
- * Prepares the stack for Pulumi commands. A missing stack is always created if the backend is the default one in
- * `.state/`. In other backends this requires mode `create`, because the stack may already exist under another
- * organization.
+ * Makes sure that the Pulumi stack exists. In the default backend (`.state/`), a missing stack is always created. In
+ * other backends it is created only in mode `create`, since the user may have selected the wrong organization.
  */
 export async function ensureStack(stack: Stack, mode: "create" | "find"): Promise<void> {
     const { name, qualifiedName, project } = stack;
@@ -60,7 +59,7 @@ export async function ensureStack(stack: Stack, mode: "create" | "find"): Promis
     }
 }
 
-/** A stack file without the salt that Pulumi adds. */
+/** Removes Pulumi's `encryptionsalt` line from the text of a stack file. */
 export function withoutSalt(text: string): string {
     return text.replaceAll(saltLine, "");
 }
@@ -71,8 +70,8 @@ async function ensureBuiltInStack(stack: Stack): Promise<void> {
     const exists = checkpointFile(stack) !== undefined;
     if (readIfPresent(saltFile) === "" || !exists) {
         copyFileSync(join(project, "Pulumi.yaml"), join(folder, "Pulumi.yaml"));
-        // An interrupted `stack init` leaves an empty stack without a salt, which is removed here. This is safe because
-        // `stack rm` refuses a stack that has resources.
+        // The encryption salt is missing, perhaps because `stack init` was interrupted. Remove the stack and start
+        // again. This is safe: `stack rm` refuses a stack that has resources.
         if (exists && (await failureOf(folder, "stack", "rm", "--yes", name)) !== undefined) {
             throw new Error(
                 `${saltFile} is missing, and the state of stack ${name} cannot be read without it; restore it from a backup`,
@@ -87,8 +86,8 @@ async function ensureBuiltInStack(stack: Stack): Promise<void> {
 }
 
 /**
- * Runs `stack init` with the stack's earlier encryption salt, so that encrypted values stay readable. A salt archived
- * by `destroy` is dropped if it does not match the current passphrase.
+ * Runs `stack init`, reusing the previous encryption salt so that encrypted config values stay readable. If the stack
+ * was destroyed and the passphrase has changed since, a new salt is used.
  */
 async function initStack(stack: Stack, salt: string): Promise<void> {
     const initWith = (text: string): Promise<string | undefined> => {

@@ -46,7 +46,8 @@ export function clustersInExport(text: string): Candidate[] {
     const resources = (deployment?.resources ?? []).filter((resource) => resource.delete !== true);
     const components = resources.filter(({ type }) => type === componentType);
     if (components.length === 0) {
-        // No KubeadmCluster: this may be a renamed copy of this project, whose cluster is in the stack outputs.
+        // The stack has no KubeadmCluster component, so look for a cluster in the stack outputs. A renamed fork of this
+        // project has it there.
         const outputs = resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.outputs;
         return outputs?.facts && outputs.sshCommands ? [{ component: undefined, outputs }] : [];
     }

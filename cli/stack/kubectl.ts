@@ -11,9 +11,8 @@ import type { Stack } from "./stack";
 import { pointsAtLoopback, withTunnel } from "./tunnel";
 
 /**
- * Calls `action` with a kubectl binary and the arguments that connect it to the cluster. Pulumi is slow, so the saved
- * kubeconfig is used if there is one and no tunnel is needed. Otherwise this calls `beforePulumi`, then reads the
- * cluster from the stack.
+ * Calls `action` with a kubectl binary and the arguments that connect it to the cluster. For speed, it uses the saved
+ * kubeconfig unless an SSH tunnel is needed. If Pulumi must be queried instead, `beforePulumi` is called first.
  */
 export async function withKubectl<T>(
     stack: Stack,

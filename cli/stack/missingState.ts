@@ -18,8 +18,8 @@ function readCheckpoint(stack: Stack): string {
 }
 
 /**
- * Describes a leftover that suggests the stack's state was lost: a kubeconfig, or encrypted config values. Encrypted
- * values are ignored after a `destroy`, which removes the state on purpose.
+ * Looks for evidence that a stack without a Pulumi state once had a cluster: a kubeconfig, or encrypted config values.
+ * Returns a description of it. Encrypted values do not count after a `destroy`.
  */
 export function signOfLostState(stack: Stack): string | undefined {
     if (readIfPresent(join(stack.folder, "kubeconfig")) !== "") {

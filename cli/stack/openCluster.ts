@@ -26,7 +26,8 @@ export async function openCluster(stack: Stack): Promise<OpenCluster> {
 }
 
 /**
- * The stack's summary with the deployed platform, Kubernetes version and mirror, to decide what to download or build.
+ * Summarizes the stack as deployed (platform, Kubernetes version and mirror), to decide which software to download or
+ * build.
  */
 export function summarizeCluster(stack: Stack, { facts, mirror = "" }: Cluster): StackSummary {
     const ofFile = readSummary(stack, "");

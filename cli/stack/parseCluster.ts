@@ -5,7 +5,7 @@ import { parseSshCommands } from "./sshCommands";
 const accessVersion: ClusterAccess["version"] = 1;
 const sshPort = 22;
 
-/** The stack has no complete cluster yet. */
+/** Thrown if the stack's outputs are incomplete, because its first `pulumi up` has not finished. */
 export class IncompleteClusterError extends Error {
     constructor(missing: string) {
         super(`the stack's outputs have no ${missing}; run npm start to finish setting up the cluster`);

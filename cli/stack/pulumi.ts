@@ -5,8 +5,8 @@ import { capture, runForeground } from "./process";
 import type { Stack } from "./stack";
 
 /**
- * The copy of Pulumi.STACK.yaml that Pulumi uses with the file backend in `.state/`. Only this copy has the encryption
- * salt, so that the salt is never committed.
+ * The path of a private copy of Pulumi.STACK.yaml, used when the Pulumi state is in `.state/`. Pulumi writes its
+ * encryption salt to this copy, which keeps the salt out of git.
  */
 export function workingStackFile({ folder, file }: Stack): string {
     return join(folder, basename(file));
@@ -41,7 +41,7 @@ export function withFlags(args: readonly string[], flags: readonly string[]): st
     return [...args.slice(0, end), ...flags, ...args.slice(end)];
 }
 
-/** Runs a command of Pulumi on the stack, on this terminal. A failure becomes this process's exit code. */
+/** Runs a `pulumi` command on the stack, attached to this terminal. If it fails, the CLI exits with the same code. */
 export async function runPulumi(stack: Stack, args: readonly string[]): Promise<void> {
     const exitCode = await runForeground("pulumi", pulumiArguments(stack, args));
     if (exitCode !== 0) {
@@ -49,7 +49,7 @@ export async function runPulumi(stack: Stack, args: readonly string[]): Promise<
     }
 }
 
-/** The output of a command of Pulumi on the stack. Throws with Pulumi's error message. */
+/** Runs a `pulumi` command on the stack and returns its stdout. Throws with Pulumi's error message. */
 export async function pulumiOutput(stack: Stack, args: readonly string[], input?: string): Promise<string> {
     const options = input === undefined ? {} : { input };
     const { exitCode, stdout, stderr } = await capture("pulumi", pulumiArguments(stack, args), options);

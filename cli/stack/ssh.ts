@@ -33,7 +33,7 @@ export interface SshResult {
     readonly stderr: string;
 }
 
-/** The arguments that log in to a machine from the folder of the key files. */
+/** The `ssh` arguments for a machine. Key paths are relative, so run `ssh` in the folder that holds the keys. */
 export function loginArguments(machine: ClusterMachine): string[] {
     const proxy = machine.bastion === undefined ? [] : ["-o", `ProxyCommand=${proxyCommand(machine.bastion)}`];
     return ["-i", machine.keyFile, "-o", "UserKnownHostsFile=known_hosts", ...proxy, machine.destination];
@@ -63,14 +63,14 @@ export function strictOptions(timeoutSeconds = connectSeconds): string[] {
     return ["-F", "none", "-T", ...settings.flatMap((setting) => ["-o", setting])];
 }
 
-/** All arguments of `ssh` for a job. */
+/** The full `ssh` argument list that runs a command as root, with a time limit. */
 export function sshArguments({ ssh }: Pick<SshTarget, "ssh">, { command, limitSeconds }: Omit<Job, "input">): string[] {
     return [...strictOptions(), ...ssh, `sudo --non-interactive timeout --kill-after=5 ${limitSeconds} ${command}`];
 }
 
 export const sshIsMissing = "ssh is missing; install the OpenSSH client";
 
-/** Runs a job over one connection. Does not throw. */
+/** Runs a command as root on a machine, over SSH. Returns failures instead of throwing. */
 export async function runAsRoot(machine: SshTarget, job: Job): Promise<SshResult> {
     const { code, exitCode, stdout, stderr } = await execa("ssh", sshArguments(machine, job), {
         cwd: machine.keyFolder,
@@ -85,7 +85,7 @@ export async function runAsRoot(machine: SshTarget, job: Job): Promise<SshResult
         : { code: exitCode ?? null, stdout, stderr };
 }
 
-/** The stdout of a job. Throws with its stderr if it fails. */
+/** Runs a command as root on a machine and returns its stdout. Throws with its stderr if it fails. */
 export async function outputOf(machine: SshTarget & { readonly name: string }, job: Job): Promise<string> {
     const { code, stdout, stderr } = await runAsRoot(machine, job);
     if (code !== 0) {

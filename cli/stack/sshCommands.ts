@@ -22,7 +22,7 @@ function loginIn(command: string): Login {
     };
 }
 
-/** A machine's role. The outputs record it only for nodes; for other machines it is the prefix of the name. */
+/** A machine's role: `given` for a node, otherwise derived from the name, as in "etcd-1". */
 function roleOf(name: string, given: string | undefined): Role {
     if (name === "admin") {
         return "bastion";

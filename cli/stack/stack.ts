@@ -80,8 +80,8 @@ export function makeStackFolder({ folder, isProgram }: Stack): void {
 }
 
 /**
- * Refuses `up` and `destroy` in a user's own Pulumi project, since this CLI knows nothing about its other resources or
- * its workflow.
+ * Refuses `up` and `destroy` in a user's own Pulumi program, which may contain more than the cluster. Users run
+ * `pulumi` directly there.
  */
 export function requireProgram({ isProgram, project }: Stack, command: "up" | "destroy"): void {
     if (!isProgram) {

@@ -30,7 +30,7 @@ export function parseState(text: string): State {
     return { resources: deployment?.resources ?? [], secretsProvider: deployment?.secrets_providers?.type ?? "" };
 }
 
-/** Whether `current` has only some of the resources of `saved` and no others, as after an interrupted destroy. */
+/** Whether the resources of `current` are a strict subset of those of `saved`, as after an interrupted destroy. */
 export function isRemainderOf(saved: State, current: State): boolean {
     const identity = ({ urn, id = "" }: Resource): string => `${urn} ${id}`;
     const known = new Set(saved.resources.map(identity));

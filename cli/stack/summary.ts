@@ -26,8 +26,8 @@ interface StackFile {
 }
 
 /**
- * The component type that identifies each platform in the Pulumi state. Unlike stack outputs, these components also
- * exist in a half-created or half-destroyed stack.
+ * The Pulumi resource type that identifies each platform. Stack outputs cannot be used for this, because a half-created
+ * stack has none.
  */
 const platformComponents = [
     ["aws", "kubeadm:platforms:Aws"],

@@ -41,8 +41,8 @@ export class Cilium extends pulumi.ComponentResource {
                 identity: args.origin,
                 script: installCilium,
                 values: {
-                    // Use the admin machine's name, so that this step takes the same lock as that machine's other
-                    // downloads.
+                    // NODE selects the script's lock file. Use the name of the machine that runs Helm, so that
+                    // downloads on it never overlap.
                     NODE: admin.name,
                     VALUES: values,
                     CONFIGURED_VALUES: configured,
@@ -59,8 +59,8 @@ export class Cilium extends pulumi.ComponentResource {
     }
 
     /**
-     * Waits for the rollout of the Cilium agents. Runs after all nodes have joined, because a restored cluster has Node
-     * objects whose machines have not joined yet.
+     * Waits for the rollout of the Cilium agents, after all nodes have joined. Waiting earlier could hang after an etcd
+     * restore, which brings back Node objects before their machines rejoin.
      */
     awaitAgents(members: readonly pulumi.Resource[]): void {
         new RemoteScript(

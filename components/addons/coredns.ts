@@ -25,9 +25,8 @@ export function corednsPatch(
     return { [file]: yamlDocument({ spec: { template: { spec } } }) };
 }
 
-// The topology spread constraint for the CoreDNS pods. `minDomains` makes the second pod wait for a second node,
-// instead of being scheduled beside the first during `kubeadm init` and staying there. `matchLabelKeys` counts only
-// pods of the same revision, so that old pods do not block a rollout.
+// Spreads the CoreDNS pods across nodes. `minDomains` keeps the second pod Pending until a second node exists.
+// `matchLabelKeys` keeps old pods from blocking a rollout.
 const onDifferentNodes = {
     topologyKey: "kubernetes.io/hostname",
     maxSkew: 1,

@@ -8,9 +8,8 @@ const volume = "pulumi-kubeadm-corefile";
 const folder = "/etc/pulumi-kubeadm";
 
 /**
- * A kubeadm patch that gives CoreDNS a Corefile with the user's DNS servers; empty if there are none. The Corefile is
- * an annotation of the pods, because kubeadm may overwrite its ConfigMap. A change is thus an ordinary rollout, and
- * without the patch the pods use the ConfigMap again.
+ * A kubeadm patch that makes CoreDNS forward to the user's DNS servers; empty if there are none. The Corefile is
+ * mounted from a pod annotation, because kubeadm may overwrite the coredns ConfigMap.
  */
 export function corefilePatch(config: DnsConfig): Record<string, string> {
     const { dnsUpstreams = [], dnsStubDomains = {} } = config;
@@ -30,9 +29,8 @@ export function corefilePatch(config: DnsConfig): Record<string, string> {
 }
 
 /**
- * A Corefile with kubeadm's plugins. Stub domains go in the main server block: in a block of its own, a stub domain
- * such as `local` would also receive the queries for `cluster.local`. CoreDNS uses the first `forward` that matches, so
- * longer domains come first.
+ * Renders kubeadm's Corefile with the user's DNS servers. Stub domains get no separate server blocks, or `local` would
+ * capture `cluster.local`. Longer domains come first, because CoreDNS uses the first `forward` that matches.
  */
 export function corefile({ dnsDomain, dnsUpstreams = [], dnsStubDomains = {} }: DnsConfig): string {
     const stubs = Object.entries(dnsStubDomains).sort(([a], [b]) => b.length - a.length || (a < b ? -1 : 1));

@@ -67,9 +67,8 @@ const clusterRoleBinding = {
     subjects: [{ kind: "ServiceAccount", name: "flannel", namespace }],
 };
 
-// flannel's ConfigMap. It selects iptables (the default) over nftables because a firewall reload may flush the rules:
-// flannel rechecks iptables rules every 5 s, but writes nftables rules only once. Either works with both kube-proxy
-// modes.
+// flannel's ConfigMap. flannel uses iptables in either kube-proxy mode, because it restores iptables rules within 5 s
+// after a firewall reload, but never restores nftables rules.
 function configMap({ podSubnet }: FlannelArgs): Record<string, unknown> {
     const network = { Network: podSubnet, EnableNFTables: false, Backend: { Type: "vxlan" } };
     return {

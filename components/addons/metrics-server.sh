@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Deploys metrics-server, registers it for the metrics API, or removes both.
-# If another service already serves the metrics API, metrics-server is removed instead.
+# Deploys metrics-server, registers its APIService, or removes both, depending on $DO. If the cluster already has
+# another metrics API provider, this metrics-server is removed.
 : "${DO:?}" "${MANIFEST:?}" "${API:?}" "${SERVICE:?}"
 
 metrics_limit_seconds=300
@@ -37,8 +37,8 @@ remove() {
   kubectl delete --ignore-not-found --wait=false --filename - >/dev/null <<<"$1"
 }
 
-# Whether a metrics-server pod is ready; also true if no node is Ready. The APIService is registered only after this
-# check, because an unavailable APIService blocks the deletion of namespaces.
+# Whether the APIService can be registered: a metrics-server pod is ready, or no node is Ready to run one. Registering
+# too early would block the deletion of namespaces.
 has_metrics() {
   local pods
   has_ready_node || return 0

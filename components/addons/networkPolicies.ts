@@ -49,10 +49,8 @@ const enforcer = {
     volumeMounts: [{ name: "nri", mountPath: "/var/run/nri" }],
 };
 
-// The sidecar's script, which restarts kube-network-policies when its nftables rules disappear. Reloading Debian's
-// firewall flushes the rules, and kube-network-policies writes them only at startup, hourly, and when a policy or one
-// of its pods changes. The sidecar uses flannel's image, which every node has, because the kube-network-policies image
-// has no shell.
+// A sidecar script that restarts kube-network-policies if a firewall reload has flushed its nftables rules. Otherwise
+// the rules could be missing for an hour. The sidecar uses flannel's image, because it needs a shell.
 const watch = `while sleep 5; do
   if nft list table inet kube-network-policies >/dev/null 2>&1; then
     seen=yes

@@ -28,8 +28,8 @@ const onEachNode = {
             // Request less CPU than kubeadm's pods, because this pod serves only one node. It needs the same memory,
             // because it still caches all Services.
             resources: { requests: { cpu: "25m" } },
-            // While this pod is not ready, its node sends DNS queries to all other CoreDNS pods, including those on
-            // failed nodes. So probe often, and tolerate slow answers on a busy node.
+            // Probe often, but tolerate slow answers. While this pod is unready, the node's DNS queries go to other
+            // nodes, which may be down.
             readinessProbe: { periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 6 },
         },
     ],

@@ -16,8 +16,8 @@ export interface PodNetwork {
     /** The resources that must exist before nodes join. */
     readonly beforeNodes: readonly pulumi.Resource[];
     /**
-     * Declares the remaining steps, which nodes do not need in order to join. In an existing cluster they run after all
-     * nodes are updated.
+     * Creates the network resources that nodes do not need in order to join. In an existing cluster, they wait for all
+     * nodes (`members`) to be updated.
      */
     afterNodes(members: readonly pulumi.Resource[]): void;
 }

@@ -13,8 +13,8 @@ main() {
   wait_for "$dns_limit_seconds" "a pod of CoreDNS to be ready" dns_is_ready || explain_dns
 }
 
-# Builds the node-dns DaemonSet from the pod template of kubeadm's CoreDNS Deployment, which has the right image and the
-# user's patches, plus the patch in $NODE_DNS. If the user has removed CoreDNS, the DaemonSet is removed too.
+# Runs CoreDNS on every node, as the DaemonSet node-dns. Its pod template is copied from kubeadm's CoreDNS Deployment
+# and patched with $NODE_DNS. If the user has deleted that Deployment, the DaemonSet is deleted too.
 reconcile_node_dns() {
   local deployment budget=""
   deployment=$(kubectl --namespace kube-system get deployment coredns --ignore-not-found --output 'jsonpath={.spec.replicas} {.spec.template}')
@@ -60,8 +60,8 @@ dns_is_ready() {
 # reach the API server's Service.
 explain_dns() {
   local seen=$LAST_SEEN broken
-  # If the scheduler reports the pods as unschedulable, only warn. If it reports nothing, the scheduler is down, and the
-  # step fails below.
+  # Unschedulable pods cause only a warning. Pending pods without a scheduler message mean that the scheduler is down,
+  # which is an error.
   if [[ $seen == *" on : "[0-9]* && $seen != *" on "[a-z0-9]* ]]; then
     echo "$NODE: DNS is unavailable, because the CoreDNS pods cannot be scheduled: ${seen%%$'\n'*}"
     return

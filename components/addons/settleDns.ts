@@ -14,8 +14,8 @@ export interface DnsArgs {
 }
 
 /**
- * The last step of any `pulumi up` that changes a node: it deploys a copy of kubeadm's CoreDNS to every node and waits
- * for a ready pod. Nodes do not wait for this step, because DNS may stay down until the remaining nodes are updated.
+ * Deploys CoreDNS to every node and waits for a ready pod. This runs after all node changes, because DNS may be down
+ * until the last node is updated.
  */
 export function settleDns(
     name: string,

@@ -15,7 +15,7 @@ export async function announceEffects(effects: readonly Effect[], component?: Co
     }
 }
 
-/** Logs a warning. `npm run review` lists it as advice, which is ignored in a comparison with a saved review. */
+/** Logs a warning. `npm run review` shows it too, but ignores it when checking that an approved plan is unchanged. */
 export async function advise(line: string, component?: Component): Promise<void> {
     await announce({ advice: line }, "warn", line, component);
 }

@@ -1,6 +1,8 @@
 import type { Effect } from "../../config/effects";
 
-/** A message for `npm run review`, which runs a preview and parses these messages, as JSON, from the preview's log. */
+/**
+ * A structured message that the Pulumi program logs as JSON during a preview. `npm run review` reads it from the log.
+ */
 export interface Announcement {
     readonly effect?: Effect;
     readonly advice?: string;

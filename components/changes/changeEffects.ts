@@ -38,7 +38,7 @@ const effectByPatchTarget: Readonly<Record<string, SettingEffect>> = {
     kubeproxydaemonset: restarts.kubeProxy,
 };
 
-/** The effects of an update on the machines of a running cluster, by kind of machine and cause. */
+/** Lists what a config change does to the machines of a running cluster, such as restarts and replacements. */
 export function changeEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
     return isRestored(before, after)
         ? [
@@ -101,8 +101,8 @@ function onRemainingNodes(before: ClusterFacts, after: ClusterFacts, change: Cha
 }
 
 /**
- * The impact of restarting the API servers. Only control planes that stay in the cluster can take over: new ones join
- * later, and those being removed have already left the load balancer.
+ * How restarting the API servers affects clients. That depends on how many control planes exist both before and after
+ * this `pulumi up`, since only those can serve requests in the meantime.
  */
 function apiServerRestart(before: ClusterFacts, after: ClusterFacts): Pick<Impact, "api"> {
     return { api: staying(before.controlPlaneNodes, after.controlPlaneNodes).length > 1 ? "pause" : "outage" };
@@ -124,7 +124,7 @@ function removals(before: ClusterFacts, after: ClusterFacts): Effect[] {
     return removalEffects(removed, platforms[after.platform]);
 }
 
-/** The effect of one configuration change. `key` is printed as its cause. */
+/** The effect of changing one config key. Previews name `key` as the cause. */
 interface ChangeEffect extends SettingEffect, Pick<Impact, "drains" | "irreversible"> {
     readonly key: string;
     /** The effect on an external etcd member. */

@@ -35,7 +35,7 @@ const fixedKeys = namesWith(clusterKeys, "fixed");
 
 /** What the stack remembers about the machines that were replaced through the `replace` list. */
 export interface Replacements extends Pick<PlatformFacts, "machines" | "sizes"> {
-    /** The `replace` list of the `pulumi up` that saved this object. */
+    /** The value of the config key `replace` when these outputs were saved. */
     readonly replace: readonly string[];
     /** How often each machine was replaced through the `replace` list, by name. A missing name means never. */
     readonly generations: Readonly<Record<string, number>>;
@@ -49,11 +49,11 @@ export interface ClusterFacts
         HostsFacts,
         AwsFacts,
         Pick<ClusterConfig, Exclude<FixedKey, "controlPlaneEndpoint">> {
-    /** The version of the state format. */
+    /** The format version of the stack's Pulumi state; see `stateFormat`. */
     readonly schema: number;
     /**
-     * A counter of config changes. The cluster stores it too, which exposes an outdated copy of the Pulumi state. This
-     * field and the next two are set when `pulumi up` completes.
+     * A revision number that grows with each config change. A higher number in the cluster means that this Pulumi state
+     * is outdated.
      */
     readonly serial?: number;
     readonly keys?: Fingerprints;
@@ -81,7 +81,7 @@ export interface ClusterFacts
     readonly renewals: Readonly<Record<string, string>>;
     /** No worker's serving certificate was issued before this date. Absent without workers. */
     readonly workerCertificatesIssued?: string;
-    /** For each node name, the machine that was allowed to join under that name. Set when the update completes. */
+    /** Which machine was given a join token for each node, and when. Saved when `pulumi up` completes. */
     readonly admissions?: Readonly<Record<string, Admission>>;
     /** Kubelet settings by pool name, for the pools that have their own. */
     readonly poolKubelets: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
@@ -141,11 +141,13 @@ function settingsByPool<Key extends "kubelet" | "containerd">(
     key: Key,
 ): Record<string, WorkerPool[Key]> {
     const settings = Object.entries(workerPools).map(([pool, { [key]: value }]) => [pool, value] as const);
-    // `Object.keys` detects both an empty object (kubelet) and an empty string (containerd).
+    // Drop pools without settings. `Object.keys` works for both kubelet objects and containerd strings.
     return Object.fromEntries(settings.filter(([, value]) => Object.keys(value).length > 0));
 }
 
-/** Parses the stack output `facts`. Returns undefined if no update has completed, or if the output is not readable. */
+/**
+ * Parses the stack output `facts`. Returns undefined if no `pulumi up` has completed, or if the output is not readable.
+ */
 export function parseFacts(output: unknown): ClusterFacts | undefined {
     // Defaults for the fields that older releases did not save.
     const none = {

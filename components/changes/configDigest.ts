@@ -5,8 +5,8 @@ import { defaults } from "../../config/defaults";
 import type { ClusterFacts } from "./clusterFacts";
 
 /**
- * Configuration keys that the digest ignores, because they do not describe the cluster. A replacement or a restore
- * still changes the digest, through the arguments `generations` and `restore` of `configDigest`.
+ * Config keys that are left out of the configuration's hash, because they do not describe the cluster. Machine
+ * replacements and etcd restores are hashed separately.
  */
 const ignored: readonly string[] = [
     "replace",
@@ -17,9 +17,8 @@ const ignored: readonly string[] = [
 ] satisfies (keyof ClusterConfig)[];
 
 /**
- * A digest that changes whenever the configuration requests a change to the cluster. It is an HMAC because the
- * configuration contains passwords. Default values are left out, so that the digest stays the same when a release adds
- * a config key.
+ * A hash of the configuration, used to detect changes. It is an HMAC because the configuration contains passwords.
+ * Default values are left out, so that adding a config key in a new release does not change the hash.
  */
 export function configDigest(
     config: ClusterConfig,

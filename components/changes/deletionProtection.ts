@@ -3,7 +3,9 @@ import { type ClusterFacts, knownNodes } from "./clusterFacts";
 import { replacedNodes } from "./replacements";
 import { etcdMembers, isRestored } from "./restores";
 
-/** A destructive change that `deletionProtection` allows only if its name is in `confirmDeletion`. */
+/**
+ * A change that loses data. With `deletionProtection` on, the user must list `name` in `confirmDeletion` to allow it.
+ */
 export interface Deletion {
     readonly name: string;
     /** The description as a full clause: "the pool gpu would lose all of its nodes". */
@@ -18,7 +20,9 @@ export function leavingNodes(before: ClusterFacts, after: ClusterFacts): string[
         : knownNodes(before).filter((name) => replaced.includes(name) || !remaining.includes(name));
 }
 
-/** The deletions that follow from the configuration alone: emptied pools and removed etcd members. */
+/**
+ * The destructive changes that can be detected without querying the cluster: emptied pools and removed etcd members.
+ */
 export function configuredDeletions(before: ClusterFacts, after: ClusterFacts): Deletion[] {
     const [members, remaining] = [etcdMembers(before), etcdMembers(after)];
     const shrinks = `etcd would shrink from ${members.length} members to ${remaining.length}`;

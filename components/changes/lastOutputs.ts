@@ -5,7 +5,7 @@ import type { LastOutputs } from "./remembered";
 export type Resources = Readonly<Record<string, { readonly outputs?: Readonly<Record<string, unknown>> }>>;
 
 /**
- * The stack's outputs from its last completed update. A StackReference could read them too, but would appear as a
+ * The stack's outputs from its last completed `pulumi up`. A StackReference could read them too, but would appear as a
  * resource in previews.
  */
 export async function lastOutputsOfStack(): Promise<LastOutputs> {

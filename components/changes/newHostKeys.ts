@@ -17,8 +17,8 @@ import { isRestored } from "./restores";
 const readClaim = new Script("components/platforms/hosts/read-claim.sh");
 
 /**
- * Determines which entries of `hosts` are still the same machines. A machine with a new SSH host key counts as the same
- * if it still has the ownership file that this stack wrote (/var/lib/pulumi-kubeadm/machine-of).
+ * Determines which configured hosts were replaced or reinstalled. A machine with a new SSH host key is unchanged if it
+ * still has this cluster's ownership file, /var/lib/pulumi-kubeadm/machine-of.
  */
 export async function recognizeMachines(
     config: ClusterConfig,

@@ -9,8 +9,8 @@ const advice =
     'use the latest copy of the Pulumi state; if it is lost, see docs/tasks/protection.md, "An outdated state"';
 
 /**
- * Reasons why this Pulumi state must not be used to update the running cluster. Returns none if the cluster is down or
- * has no ConfigMap `pulumi-kubeadm-state` to compare with.
+ * Reports a Pulumi state that is outdated or belongs to another cluster, by comparing it with the ConfigMap
+ * `pulumi-kubeadm-state`. Reports nothing if that ConfigMap cannot be read.
  */
 export function ownershipProblems(state: State, { api, record }: Pick<LiveCluster, "api" | "record">): string[] {
     if (api === "foreign") {

@@ -8,7 +8,7 @@ import { isRestored } from "./restores";
 /** Flags that the kubelet applies only when it creates its Node object. */
 const registrationFlags = ["node-labels", "provider-id"];
 
-/** The effects of changed kubelet flags on the nodes that keep their machine. */
+/** The effects of changed kubelet flags on the nodes that are not being replaced. */
 export function kubeletFlagEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
     const key = "kubeletExtraArgs";
     const nodes = keptNodes(before, after).filter((name) => changesKubeletFlags(before, after, name));
@@ -68,7 +68,7 @@ export function renamingRules(before: ClusterFacts, after: ClusterFacts): string
     });
 }
 
-/** The nodes that keep their machine, and so do not register again. */
+/** The existing nodes that this `pulumi up` neither removes nor replaces. */
 function keptNodes(before: ClusterFacts, after: ClusterFacts): string[] {
     const [known, replaced] = [knownNodes(before), replacedNodes(before, after)];
     return isRestored(before, after)

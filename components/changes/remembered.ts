@@ -8,7 +8,7 @@ import { issueDate, renewals } from "./renewals";
 import { generationsAfter } from "./replacements";
 import { neverRestored, restoreAfter } from "./restores";
 
-/** The stack outputs that the next update reads. */
+/** The stack outputs that the next `pulumi up` reads. */
 export interface LastOutputs {
     readonly facts?: unknown;
     readonly nodes?: NodeFacts[];

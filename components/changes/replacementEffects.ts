@@ -70,12 +70,12 @@ function effectsByRole(
     ];
 }
 
-/** The effect text for a replaced load balancer, admin machine or bastion. */
+/** The preview's text for replacing a machine that is not a node, such as a load balancer or bastion. */
 export const auxiliaryReplaced = "the machine is replaced";
 
 /**
- * The configuration keys whose change replaces this load balancer, admin machine or bastion, each with a description of
- * the effect.
+ * Lists the changed config keys that force the replacement of a load balancer, kubectl host or bastion, each with a
+ * text for the preview.
  */
 export function auxiliaryReplacements(
     before: ClusterFacts,

@@ -5,9 +5,8 @@ import type { ClusterFacts, Replacements } from "./clusterFacts";
 import { etcdMembers, isRestored, namesOf, type RestoredCluster } from "./restores";
 
 /**
- * The generation (number of replacements) of each machine. It goes up when the machine's name is added to the `replace`
- * list, even if the node was never fully created. Keeping or removing the name has no effect. A retry gets the same
- * result, because `before` changes only when an update completes.
+ * Counts how often each machine has been replaced. Adding a name to the `replace` list raises its count by one; keeping
+ * or removing the name changes nothing. Retrying a failed `pulumi up` does not raise the count again.
  */
 export function generationsAfter(
     before: Replacements,
@@ -20,7 +19,7 @@ export function generationsAfter(
     return Object.fromEntries(generations.filter(([, generation]) => generation > 0));
 }
 
-/** The nodes whose machine is replaced in this update. */
+/** The nodes whose machine is replaced in this `pulumi up`. */
 export function replacedNodes(before: Machines, after: Machines): string[] {
     const requested = Object.keys(after.generations).filter(
         (name) => after.generations[name] !== before.generations[name],
@@ -70,7 +69,7 @@ function addressOf(machine = ""): string {
 type Cluster = RestoredCluster &
     Pick<ClusterFacts, keyof Replacements | "platform" | "adminLogin" | "hostKeys" | "localLoadBalancers">;
 
-/** Reasons to refuse the machine replacements of this update, each with a safe alternative. */
+/** Reasons to refuse the machine replacements of this `pulumi up`, each with a safe alternative. */
 export function replacementRules(before: Cluster, after: Cluster): string[] {
     // A restore rebuilds every machine and takes the data from the snapshot, so most rules do not apply.
     const rules = isRestored(before, after)
@@ -80,13 +79,13 @@ export function replacementRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses to replace more nodes than Pulumi runs operations in parallel, because the update would deadlock. Every node
- * that waits to be removed occupies one operation, and the replacement that is in progress needs one more.
+ * Refuses to replace so many nodes that `pulumi up` would deadlock. Each waiting node occupies one of Pulumi's
+ * --parallel slots, and the replacement in progress needs a free slot.
  */
 export function parallelismRules(before: Cluster, after: Cluster, parallelism: number): string[] {
     const { surges } = platforms[after.platform];
-    // Count only machines that are removed before their replacement joins. External etcd members always are, on every
-    // platform.
+    // Count only the machines that are deleted before their replacement joins. That always includes external etcd
+    // members.
     const { length } = replacedNodes(before, after).filter((name) => !surges || after.etcdNodes.includes(name));
     return length <= parallelism || isRestored(before, after)
         ? []
@@ -134,8 +133,8 @@ function lossRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses to rebuild so many servers in place that etcd loses quorum. A rebuilt server has lost its disks before the
- * update can move its etcd member.
+ * Refuses to reinstall so many servers at once that etcd loses quorum. Their disks are wiped before their etcd members
+ * can be removed safely.
  */
 function quorumRules(before: Cluster, after: Cluster): string[] {
     const members = etcdMembers(before);
@@ -150,8 +149,8 @@ function quorumRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses to change the admin machine (which runs kubectl) and remove nodes in one `pulumi up`. Node removal would
- * still use the old SSH login and the old machine, which has been reset by then.
+ * Refuses to change the machine that runs kubectl and to remove nodes in the same `pulumi up`. Pulumi would try to
+ * drain those nodes from the old machine, or with the old SSH login.
  */
 function adminRules(before: Cluster, after: Cluster): string[] {
     const machine = changedAdmin(before, after);
@@ -166,7 +165,10 @@ function adminRules(before: Cluster, after: Cluster): string[] {
           ];
 }
 
-/** Returns "<configuration key>: <machine>" if the admin machine or its SSH login changes. */
+/**
+ * If the machine that runs kubectl or its SSH login changes, returns the start of an error message: "<config key>:
+ * <machine>".
+ */
 function changedAdmin(before: Cluster, after: Cluster): string | undefined {
     if (before.localLoadBalancers !== after.localLoadBalancers) {
         return `localLoadBalancers: ${loadBalancer}`;

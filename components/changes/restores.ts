@@ -5,7 +5,7 @@ import { dataLoss } from "./dataLoss";
 
 /** What the stack remembers about restores from etcd snapshots, which the `restoreFrom` key requests. */
 export interface Restore {
-    /** The value of `restoreFrom` in the `pulumi up` that saved this object; empty if unset. */
+    /** The value of the config key `restoreFrom` when these outputs were saved; empty if unset. */
     readonly from: string;
     /** The number of restores so far. */
     readonly count: number;
@@ -22,8 +22,8 @@ export function asksForRestore(before: Restore, from: string): boolean {
 }
 
 /**
- * Computes the `Restore` to save for this value of `restoreFrom`. `before` changes only when a restore completes, so a
- * retry with the same snapshot gets the same result, while another snapshot starts a new restore.
+ * The restore history to save after this `pulumi up`. Retrying with the same snapshot resumes the restore; a different
+ * snapshot starts a new one.
  */
 export function restoreAfter(before: Restore, from: string, checksum: string): Restore {
     if (!asksForRestore(before, from)) {
@@ -56,7 +56,7 @@ export function etcdMembers({ etcdNodes, controlPlaneNodes }: RestoredCluster): 
     return etcdNodes.length > 0 ? etcdNodes : controlPlaneNodes;
 }
 
-/** Reasons to refuse the restore in this update, each with a safe alternative. */
+/** Reasons to refuse the restore in this `pulumi up`, each with a safe alternative. */
 export function restoreRules(before: RestoredCluster, after: RestoredCluster): string[] {
     if (!isRestored(before, after)) {
         return [];

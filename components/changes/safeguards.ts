@@ -32,7 +32,7 @@ export interface Update {
     readonly last: LastOutputs;
 }
 
-/** The result of `approve`: values to save in the stack outputs when `pulumi up` completes. */
+/** The values to save in the stack outputs, once `pulumi up` has passed its safety checks and completed. */
 export interface Approval {
     readonly serial: number;
     /** Fingerprints of the cryptographic keys that must not change. */
@@ -41,7 +41,7 @@ export interface Approval {
     readonly confirmed: readonly string[];
 }
 
-/** The approval for a new cluster, which has no data to protect. */
+/** The initial values for a new cluster, which needs no safety checks. */
 export const firstApproval: Approval = { serial: 1, keys: {}, confirmed: [] };
 
 /**
@@ -56,8 +56,8 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
     const lost = Object.keys(keys).filter((name) => state.keys[name] !== keys[name]);
     throwAll("this change", lost.length === 0 ? [] : [lostKeysProblem(lost)]);
 
-    // Enabling `deletionProtection` counts as a change, so that older, unprotected copies of the Pulumi state are
-    // refused from then on. Disabling it does not count, and so works while the cluster is unreachable.
+    // Treat turning `deletionProtection` on as a change, so that older copies of the Pulumi state become invalid.
+    // Turning it off is not treated as one, because that must work even if the cluster is unreachable.
     const isChanged =
         configDigest(config, after, state.encryptionSeed) !== state.digest ||
         (config.deletionProtection && before.deletionProtection !== true);
@@ -66,7 +66,7 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
 
     const found = live === undefined ? [] : liveDeletions(update, live, pulumi.runtime.isDryRun());
     const deletions = [...configuredDeletions(before, after), ...found];
-    // The protection still applies to an update that disables it and deletes nodes at the same time.
+    // Check the previous setting too, so that one `pulumi up` cannot both turn the protection off and delete nodes.
     const isProtected = config.deletionProtection || before.deletionProtection === true;
     throwAll("this change", isProtected ? unconfirmed(deletions, confirmations) : []);
     for (const line of live === undefined ? [] : warnings(live, found)) {
@@ -99,8 +99,8 @@ function inspect({ config, before, after, state }: Update, opts: pulumi.InvokeOp
 }
 
 /**
- * The deletions that can only be detected in the running cluster. If the cluster is unreachable, `pulumi up` assumes
- * that data would be lost. A preview does not, since it may run in a CI job without access to the machines.
+ * Lists data loss that only the running cluster can reveal, such as local volumes on a removed node. If the cluster is
+ * unreachable, `pulumi up` assumes the worst. A preview assumes no loss, since CI jobs often cannot reach the machines.
  */
 export function liveDeletions(
     { before, after, state, last }: Omit<Update, "config" | "state"> & { state: Pick<SavedState, "isRestoring"> },

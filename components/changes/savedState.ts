@@ -6,14 +6,11 @@ import type { ClusterFacts } from "./clusterFacts";
 import type { Resources } from "./lastOutputs";
 
 /**
- * Information about a cluster, read from the resources in the Pulumi state. Unlike the output `facts`, it includes the
- * changes of interrupted updates.
+ * Cluster details read from the resources in the Pulumi state. Unlike the stack outputs, they reflect an interrupted
+ * `pulumi up` too.
  */
 export interface SavedState extends Revision {
-    /**
-     * The random ID that identifies this stack to the cluster. Empty if an old release (state format 1) wrote the
-     * Pulumi state.
-     */
+    /** A random ID that links this stack to its cluster. Empty for stacks of older releases. */
     readonly stackId: string;
     readonly keys: Fingerprints;
     /** The seed of the encryption keys. This field and the next three are secret. */

@@ -107,9 +107,8 @@ function audiencesOf(facts: ClusterFacts): string[] {
 }
 
 /**
- * Refuses to remove all existing control planes: one must stay to keep the etcd data. Shrinking from 5 or 3 to 1 is
- * allowed. It keeps the quorum, because control planes are removed one at a time and only while the other etcd members
- * are healthy.
+ * Refuses to remove all existing control planes: one must stay to keep the etcd data. Shrinking to one is safe, because
+ * members leave one at a time.
  */
 function controlPlaneRules(before: ClusterFacts, after: ClusterFacts): string[] {
     return before.controlPlaneNodes.some((name) => after.controlPlaneNodes.includes(name))
@@ -121,8 +120,8 @@ function controlPlaneRules(before: ClusterFacts, after: ClusterFacts): string[] 
 }
 
 /**
- * Refuses to add control planes and, in the same `pulumi up`, drop a file that a flag refers to. A new control plane
- * starts with the cluster's old flags, but receives only the files of the new configuration.
+ * Refuses to add control planes while also removing a file, such as an audit policy, that a current flag refers to. New
+ * control planes start with the current flags, and would not have that file.
  */
 function flagFileRules(before: ClusterFacts, after: ClusterFacts): string[] {
     const replaced = replacedNodes(before, after);
@@ -173,9 +172,9 @@ function skippedMinor(before: string, after: string): string | undefined {
 }
 
 /**
- * Refuses to add nodes or remove control planes during an upgrade. A new node would run the new version before the
- * control planes do. A departing control plane would keep the old version until the end of the update, and so keep
- * kubeadm from upgrading its addons. A restore is exempt because it rebuilds all machines.
+ * Refuses to add nodes or remove control planes during an upgrade. A new node would be newer than the API servers. A
+ * control plane that awaits removal is not upgraded, which blocks kubeadm's addon upgrade. Neither applies to an etcd
+ * restore.
  */
 function upgradeAndResizeRules(before: ClusterFacts, after: ClusterFacts): string[] {
     if (before.kubernetesVersion === after.kubernetesVersion || isRestored(before, after)) {

@@ -25,8 +25,8 @@ $(pool_lines)
 RECORD
 }
 
-# with_earlier_names ENTRIES: prints NAMES, plus each previously stored entry whose node name is no longer configured. A
-# node that is about to be removed or renamed must count for its pool until it has left.
+# with_earlier_names ENTRIES: prints the custom node names (NAMES), plus the old ones from ENTRIES that are no longer
+# configured. The old names are needed to find the pool of a node that is still being removed.
 with_earlier_names() {
   local entry entries=("${NAMES[@]}")
   for entry in $1; do

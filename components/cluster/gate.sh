@@ -17,8 +17,8 @@ main() {
   etcd_is_new_enough
 }
 
-# Fails if the cluster already runs a newer version. Queries the cluster, because the Pulumi state does not show a
-# half-finished upgrade. Retries, because restored Nodes show the snapshot's versions until their kubelets report in.
+# Fails if the cluster already runs a newer version, as it may after a half-finished upgrade. Retries, because Node
+# objects show stale versions just after an etcd restore.
 refuse_downgrade() {
   local newest
   wait_for 60 "all components to report a version no newer than Kubernetes $KUBERNETES_VERSION" nothing_is_newer && return
@@ -55,8 +55,8 @@ list_newer_versions() {
   return "$seen"
 }
 
-# Fails if the oldest kubelet would skip a minor version. The preview checks only the version recorded in the stack, and
-# after an unfinished upgrade some nodes may be older than that.
+# Fails if the oldest kubelet would skip a minor version. That can happen after an unfinished upgrade, which
+# `pulumi preview` cannot detect.
 refuse_skipped_minor() {
   local oldest wanted=${KUBERNETES_VERSION#*.}
   oldest=$(kubectl get nodes --selector '!pulumi-kubeadm/pool' --output jsonpath='{range .items[*]}{.status.nodeInfo.kubeletVersion}{"\n"}{end}' |

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Writes a ConfigMap that identifies the Pulumi state that manages the cluster, and its revision number (SERIAL).
-# With `delete`, which is the first step of a destroy, only checks that the Pulumi state is up to date.
+# Stores the Pulumi state's ID and revision number (SERIAL) in a ConfigMap, so that an outdated copy of the state can be
+# detected. During `pulumi destroy`, it only checks that the state is current.
 : "${SERIAL:?}" "${MANIFEST:?}"
 
 main() {

@@ -4,7 +4,7 @@ import { readScript, type Value } from "../machine/script";
 /** The command that takes a snapshot. It is installed on each machine that runs an etcd member. */
 const snapshotScript = readScript("components/etcd/etcd-snapshot.sh").trimEnd();
 
-/** Variables for backup.sh on a machine that runs an etcd member. */
+/** The input variables of the script backup.sh on a machine that runs an etcd member. */
 export function backupValues({ every, keep }: EtcdSnapshots): Readonly<Record<string, Value>> {
     const minutes = minutesOf(every);
     return {
@@ -15,7 +15,7 @@ export function backupValues({ every, keep }: EtcdSnapshots): Readonly<Record<st
     };
 }
 
-/** Variables for backup.sh on a machine without an etcd member. */
+/** The input variables of the script backup.sh on a machine without an etcd member. */
 export const noBackup: Readonly<Record<string, Value>> = {
     SNAPSHOT_SCRIPT: "",
     SNAPSHOT_CALENDAR: "",

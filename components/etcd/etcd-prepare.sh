@@ -28,15 +28,14 @@ main() {
   clear_fetched
 }
 
-# Whether changes to this member must wait for the rolling restart in etcd-settle.sh. True if the member is running, or
-# if that script has configured it before. A member that has never started is changed by this script, so that it does
-# not keep failing with its old settings.
+# Whether this etcd member is running or has been fully set up before. If so, changes must wait for the rolling restart
+# in etcd-settle.sh. Otherwise this script applies them immediately.
 is_left_to_settle_step() {
   [[ -e $member_record ]] && { was_reconciled || is_active >/dev/null; }
 }
 
-# Whether the server or peer certificate has expired. This script must then replace them, because the members cannot
-# reach each other and etcd-settle.sh needs healthy peers.
+# Whether the server or peer certificate has expired. Expired certificates are replaced immediately, because the normal
+# rolling update needs a healthy etcd.
 certificates_have_expired() {
   local name
   for name in server peer; do

@@ -71,7 +71,10 @@ export interface EtcdArgs {
     readonly context: EtcdContext;
     /** Whether an earlier `pulumi up` has finished creating this etcd cluster. */
     readonly exists: boolean;
-    /** Restoring a snapshot deletes this resource, which makes Pulumi skip removing each member from the old etcd. */
+    /**
+     * A marker resource that is deleted when a snapshot is restored. Pulumi then skips `etcdctl member remove`, since
+     * the old etcd is discarded anyway.
+     */
     readonly removalMarker: pulumi.Resource;
     /** Resource name of the step that uploads the snapshot, if this `pulumi up` restores one. */
     readonly snapshotName: string;
@@ -121,10 +124,7 @@ export class Etcd extends pulumi.ComponentResource {
     }
 }
 
-/**
- * A machine that becomes an external etcd member. The component's inputs describe the member, so that a preview shows
- * changes.
- */
+/** One member of external etcd. Its settings are registered as Pulumi inputs, so that previews show changes to them. */
 class EtcdMember extends pulumi.ComponentResource {
     joined?: RemoteScript;
     private readonly certificates: MemberCertificates;
@@ -149,7 +149,9 @@ class EtcdMember extends pulumi.ComponentResource {
         this.prepared = this.onMachine("prepare", prepare, prepareValues(args, this.certificates), "run", []);
     }
 
-    /** Bootstraps etcd on this member. The resource records that the etcd cluster exists. */
+    /**
+     * Bootstraps a new etcd cluster on this member. The returned Pulumi resource ensures that this happens only once.
+     */
     initializeEtcd(name: string, { exists, snapshotName, snapshot }: EtcdArgs, parent: Etcd): RemoteScript {
         const { machine, context } = this.args;
         const { admin, origin } = context;

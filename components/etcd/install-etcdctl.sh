@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs etcdctl on the admin machine, for external etcd.
+# Installs etcdctl on the machine that runs kubectl, to add and remove external etcd members.
 
 main() {
   one_at_a_time

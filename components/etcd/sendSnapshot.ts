@@ -16,9 +16,8 @@ export interface RestoreSource {
 }
 
 /**
- * A step that uploads a snapshot from the user's computer to the machine that bootstraps etcd. The content is not a
- * resource input, so it stays out of the Pulumi state. A `pulumi up` that restores nothing leaves the step unchanged,
- * and a cluster that was never restored has no such step.
+ * Copies a snapshot from the user's computer to the machine that restores it. The snapshot's content stays out of the
+ * Pulumi state. The copy runs only during a restore.
  */
 export function sendSnapshot(
     name: string,

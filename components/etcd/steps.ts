@@ -125,7 +125,7 @@ function quoteForUnit(text: string): string {
         .replaceAll("$", "$$$$")}"`;
 }
 
-/** Variables for etcd-prepare.sh. */
+/** The input variables of the script etcd-prepare.sh. */
 export function prepareValues(args: MemberArgs, certificates: MemberCertificates): Values {
     const { machine, context } = args;
     return {
@@ -137,12 +137,15 @@ export function prepareValues(args: MemberArgs, certificates: MemberCertificates
     };
 }
 
-/** Variables for etcd-init.sh. `snapshotChecksum` is the SHA-256 of the snapshot to restore; empty if there is none. */
+/**
+ * The input variables of the script etcd-init.sh. `snapshotChecksum` is the SHA-256 of the snapshot to restore; empty
+ * if there is none.
+ */
 export function initValues(args: MemberArgs, snapshotChecksum: string): Values {
     return { ...joinValues(args), ETCD_SIZE: args.size, SNAPSHOT_CHECKSUM: snapshotChecksum };
 }
 
-/** Variables for etcd-admit.sh. */
+/** The input variables of the script etcd-admit.sh. */
 export function admitValues(args: MemberArgs): Values {
     return { ...joinValues(args), ...clientValues(args.context.pki, args.endpoints) };
 }
@@ -157,7 +160,7 @@ export function clientValues(identity: Pki, endpoints: pulumi.Output<string[]>):
     };
 }
 
-/** Variables for etcd-join.sh. */
+/** The input variables of the script etcd-join.sh. */
 export function joinValues({ machine, endpoints }: MemberArgs): Values {
     return {
         NODE: machine.name,
@@ -167,7 +170,7 @@ export function joinValues({ machine, endpoints }: MemberArgs): Values {
     };
 }
 
-/** Variables for etcd-settle.sh. */
+/** The input variables of the script etcd-settle.sh. */
 export function settleValues(args: MemberArgs, certificates: MemberCertificates): Values {
     const { machine, size, endpoints, context } = args;
     const { kubernetesVersion } = context.clusterConfiguration;

@@ -35,7 +35,7 @@ export interface KubeadmClusterArgs {
     workerPools?: pulumi.Input<Record<string, any>>;
     /**
      * Machines to replace: a node, an etcd member, `load-balancer`, `admin` or `bastion`. Adding a name replaces
-     * that machine once. This works only after the cluster's first update has completed.
+     * that machine once. This works only after the cluster's first `pulumi up` has completed.
      */
     replace?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -244,7 +244,7 @@ export interface KubeadmClusterArgs {
      */
     haproxy?: pulumi.Input<Record<string, any>>;
     /**
-     * An update renews kubeadm's certificates if they expire within this many days (1 to 300).
+     * `pulumi up` renews kubeadm's certificates if they expire within this many days (1 to 300).
      * @default 90
      */
     renewCertificatesBefore?: pulumi.Input<number>;
@@ -269,8 +269,8 @@ export interface KubeadmClusterArgs {
      */
     etcdSnapshotsKey?: pulumi.Input<string>;
     /**
-     * The etcd snapshot to restore: a path on this computer or an `s3://` URL. Setting it rebuilds all machines
-     * once, with the snapshot as the cluster's data.
+     * The etcd snapshot to restore: a path on this computer or an `s3://` URL. A new value makes the next `pulumi
+     * up` rebuild all machines and restore the snapshot.
      */
     restoreFrom?: pulumi.Input<string>;
     /**

@@ -12,9 +12,8 @@ import { isMap } from "./values";
 type Args = Readonly<Record<string, unknown>>;
 
 /**
- * Converts the component's arguments to a configuration, and validates it with the same rules as a stack file. In a
- * preview, optional values that are still unknown are omitted, and required ones get placeholders. `before` describes
- * the cluster after the last completed update.
+ * Converts the component's arguments to a validated configuration. In a preview, unknown values are omitted if
+ * optional, and replaced by placeholders if required. `before` describes the deployed cluster.
  */
 export function configOf(name: string, args: Args, before?: ClusterFacts): ClusterConfig {
     const subject = `KubeadmCluster ${name}`;
@@ -63,9 +62,9 @@ const placeholderLogin = { accessKeyId: "known by the update", secretAccessKey: 
 const placeholderKey = "-----BEGIN PRIVATE KEY-----\nknown by the update\n-----END PRIVATE KEY-----\n";
 
 /**
- * Fills in placeholders, different for each host, for the fields that a preview does not know yet. An unknown address
- * becomes the host's previous address, or an unroutable one if the host is new. A host is treated as a new machine if
- * its `identity` is unknown. A host without that field is treated as new if its address or host key is unknown.
+ * Fills in the host fields that are unknown during a preview, so that validation can run. An unknown address becomes
+ * the host's previous address, or a dummy for a new host. The preview assumes a new machine if the `identity` field is
+ * unknown or, without that field, if the address or host key is unknown.
  */
 function withPlaceholders(hosts: unknown, before: ClusterFacts | undefined): Args {
     return Object.fromEntries(
@@ -87,8 +86,8 @@ function withPlaceholders(hosts: unknown, before: ClusterFacts | undefined): Arg
 }
 
 /**
- * The `nodes` argument without the values that are unknown in a preview, such as a new server's provider ID. Dropping
- * the whole argument would look like a change to every node. An unknown node name is assumed to be unchanged.
+ * Removes from `nodes` only the values that are unknown during a preview, such as a new server's provider ID. An
+ * unknown node name is assumed to be unchanged.
  */
 function knownNodeSettings(nodes: unknown, hosts: Args, before: ClusterFacts | undefined): Args {
     const names = before?.customNames ?? {};
@@ -113,7 +112,10 @@ function knownFields(map: Args): Args {
     return Object.fromEntries(fields.filter(([, value]) => !pulumi.containsUnknowns(value)));
 }
 
-/** Derives the node counts from the machine names. Gaps in a worker pool's numbering become `withoutNodes`. */
+/**
+ * Derives the node counts from the machine names. For example, worker-1 and worker-3 give a count of 3, with worker-2
+ * in `withoutNodes`.
+ */
 function nodeCounts(args: Args, machines: readonly string[]): Args {
     const pools = isMap(args["workerPools"]) ? args["workerPools"] : {};
     const last = (pool: string) => Math.max(0, ...numbers(pool, machines));

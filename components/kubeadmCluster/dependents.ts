@@ -1,20 +1,20 @@
 /*
- * Protects the user's resources that use the output `kubeconfig`. When Pulumi deletes a resource before replacing it,
- * it also deletes a Kubernetes provider whose kubeconfig depends on that resource, and everything that the provider
- * manages. The cluster's scripts are rerun by such replacements.
+ * Keeps the `kubeconfig` output from depending on the cluster's script resources. Pulumi reruns a script by deleting
+ * and recreating it. With such a dependency, Pulumi would also delete the user's Kubernetes provider and all its
+ * resources.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
 import { RemoteScript } from "../machine/remoteScript";
 
-/** A secret with the same value, whose only dependency is `anchor`. An unknown value stays unknown. */
+/** Copies a Pulumi output as a secret, and replaces its dependencies with the single resource `anchor`. */
 export function secretDependingOnlyOn(anchor: pulumi.Resource, value: pulumi.Output<string>): pulumi.Output<string> {
     return pulumi.secret(anchor.urn.apply(() => resolveOutputs(value) as Promise<string>));
 }
 
 /**
- * Reruns scripts as create-before-delete. Needed for the update from state format 1, where the user's resources still
- * depend on those scripts.
+ * Turns off `deleteBeforeReplace` for script resources. In stacks of older releases the user's resources depend on
+ * these scripts, and would be deleted with them.
  */
 export const rerunWithoutDeleting: pulumi.ResourceTransformation = ({ resource, props, opts }) =>
     resource instanceof RemoteScript && opts.replaceOnChanges?.includes("stdin") === true

@@ -67,7 +67,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         // Register no inputs, for two reasons: Pulumi would store them in plain text, and a component without inputs
         // keeps its previous outputs when an update fails.
         super(componentType, name, {}, opts);
-        // One output per field: in a combined output, one secret would make all fields secret.
+        // Create a separate Pulumi output for each field. In a combined output, one secret would make all fields
+        // secret.
         const outputOf = <Key extends keyof ClusterData>(key: Key) =>
             pulumi.output(this.getData().then((data: ClusterData) => data[key]));
         this.kubeconfig = outputOf("kubeconfig");
@@ -81,8 +82,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 
     /** @internal */
     protected override async initialize(): Promise<ClusterData> {
-        // Wait for the URN first. The base constructor calls this method before `this.name` and `this.args` are
-        // assigned; they are assigned by the time the URN resolves.
+        // The base constructor calls this method before `this.name` and `this.args` are set. Awaiting the URN lets the
+        // constructor finish first.
         const urn = await new Promise<string>((resolve) => this.urn.apply(resolve));
         const all = await resourcesOfStack();
         const args = await resolveOutputs(this.args).then((value) => (isMap(value) ? value : {}));

@@ -28,7 +28,7 @@ import { checkMirrors } from "../mirror/check";
 
 export interface ClusterRequest {
     readonly config: ClusterConfig;
-    /** The cluster's outputs from the last completed update. */
+    /** The cluster's outputs from the last completed `pulumi up`. */
     readonly last: LastOutputs & { readonly access?: ClusterAccess | null };
     /** The cluster's resources in the Pulumi state. */
     readonly resources: Resources;
@@ -47,7 +47,7 @@ export interface ClusterRequest {
 export interface MadeCluster {
     readonly cluster: Cluster;
     readonly platform: Platform;
-    /** Whether an earlier update finished creating the cluster. */
+    /** Whether an earlier `pulumi up` finished creating the cluster. */
     readonly isKnown: boolean;
     readonly anchor: StateRecord["anchor"];
     /**
@@ -56,8 +56,8 @@ export interface MadeCluster {
      */
     readonly keyOutput: { readonly etcdSnapshotsKey?: pulumi.Output<string> };
     /**
-     * A description of the cluster as deployed, for the next update to read. A failed or partial update changes neither
-     * this nor `nodes`.
+     * A description of the deployed cluster, which the next `pulumi up` compares its config with. It changes only when
+     * a full `pulumi up` succeeds.
      */
     readonly facts: pulumi.Output<unknown>;
     readonly nodes: Cluster["nodes"];
@@ -101,7 +101,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
             config,
             platform,
             data,
-            // A restore recreates all machines, so none of them is a running node.
+            // During an etcd restore, treat all nodes as new, because every machine is recreated.
             knownNodes: before === undefined || asked ? [] : knownNodes(before),
             renewals: after.renewals,
             workerCertificatesIssued: after.workerCertificatesIssued,

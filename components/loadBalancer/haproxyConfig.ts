@@ -104,8 +104,8 @@ function extraLines(text: string): string {
 }
 
 /**
- * Returns a filter that drops each default `global` line whose keyword is also in the user's `text`. Only `global`
- * needs this: HAProxy rejects most repeated keywords there, while in other sections the last line wins.
+ * Returns a filter that drops a default haproxy.cfg line if the user's `text` sets the same keyword. HAProxy rejects
+ * most repeated keywords in the `global` section.
  */
 function isNotIn(text: string): (line: string) => boolean {
     const words = text.split("\n").map(firstWord);

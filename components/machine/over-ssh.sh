@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs the script in $CLAIM (gzipped and in base64) on a machine over SSH, from the operator's computer.
-# A delete succeeds even if the machine is unreachable, so that a dead machine does not block its replacement.
+# Runs a script on a machine over SSH, from the operator's computer. $CLAIM holds the script, gzipped and in base64. The
+# `delete` action succeeds even if the machine is unreachable, so that a dead machine can be replaced.
 : "${CLAIM:?}" "${reported:?}"
 
 # The exit code of ssh for any connection or authentication error.
@@ -30,8 +30,8 @@ main() {
   fi
 }
 
-# run_remotely ACTION: runs the script in $CLAIM on the machine. Call this function only inside $(...), because it
-# clears the ERR trap. bash 3.2 would run that trap in the subshell even though the caller checks the status.
+# run_remotely ACTION: runs the encoded script ($CLAIM) on the machine. It clears the ERR trap, which bash 3.2 would
+# fire even for a handled failure. So call it only in a subshell, as $(...).
 run_remotely() {
   trap - ERR
   on_machine "base64 --decode | gunzip | sudo --non-interactive timeout --kill-after=10 900 bash -s -- $1" \
@@ -62,7 +62,8 @@ explain_login() {
     "make sure that \`ssh $LOGIN sudo --non-interactive true\` succeeds, then run \`pulumi up\` again"
 }
 
-# known_causes USER: prints lines of pattern#cause#repair. The first match wins.
+# known_causes USER: prints a table of SSH and sudo errors. Each line has an error pattern, its cause and its fix,
+# separated by "#". The first match wins.
 known_causes() {
   cat <<CAUSES
 sudo: (command )?not found|command: sudo#there is no sudo on the machine#install the sudo package; it is required even for root

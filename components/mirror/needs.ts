@@ -18,7 +18,7 @@ export type NeededFile = Omit<Download, "name">;
 
 /** An image that nodes pull. */
 export interface NeededImage {
-    /** The full reference in the upstream registry. The other fields say where nodes pull it from. */
+    /** The image's full upstream name, such as registry.k8s.io/pause:3.10. */
     readonly name: string;
     readonly registry: string;
     readonly repository: string;
@@ -51,8 +51,8 @@ export function neededFiles(config: ClusterConfig, architectures: readonly Archi
 }
 
 /**
- * The CPU architectures to check: the platform's if it is known, otherwise those found in the mirror's `paths`,
- * otherwise amd64.
+ * The CPU architectures that the mirror must cover. If the configuration names none, they are inferred from the
+ * mirror's file `paths`. The fallback is amd64.
  */
 export function architecturesOf(config: ClusterConfig, paths: readonly string[]): Architecture[] {
     const known = platforms[config.platform].software?.(config).architecture;
@@ -83,7 +83,8 @@ export function neededImages(config: ClusterConfig): NeededImage[] {
             /^([^/]+)\/([^:]+):([^@]+)(?:@(.+))?$/.exec(pulledAs) ?? [];
         const mirrors = config.registryMirrors[registry] ?? config.registryMirrors[defaultRegistry] ?? [];
         const image = { name, registry, repository, tag, digest, mirrors };
-        // Skip docker.io, whose API is on another host, and localhost, which is a different registry on each node.
+        // Without mirrors, check the registry itself. Exceptions are docker.io, whose API is on another host, and
+        // localhost, which this computer cannot check for a node.
         const isDirect = mirrors.length === 0 && !/^(docker\.io|localhost|127\.[\d.]+)(:|$)/.test(registry);
         return pulledAs === name
             ? image

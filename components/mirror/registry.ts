@@ -36,8 +36,8 @@ export async function hasImage(registry: Registry, image: NeededImage): Promise<
 }
 
 /**
- * Whether a mirror lacks an image or hides it. For a repository that does not exist yet, Quay issues a token and then
- * answers 401, and Artifactory may answer 403.
+ * Whether an image may be missing from a mirror. Besides 404, this counts access errors: for a repository that does not
+ * exist yet, Quay answers 401 and Artifactory may answer 403.
  */
 export async function mayLackImage(registry: Registry, image: NeededImage): Promise<boolean> {
     const response = await requestManifest(registry, image);

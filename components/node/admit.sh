@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
-# Removes what a previous machine with this name left in the cluster, then creates a bootstrap token for this machine.
-# If the machine has not joined yet, a new timestamp in ADMISSION recreates the token, which may have expired.
-# With `delete`, removes the node from the cluster. If that removal is reverted, the machine joins again, because Pulumi
-# has already deleted its join step.
+# Lets a machine join: removes any leftovers of a previous node with the same name, then creates a bootstrap token.
+# ADMISSION is a timestamp that makes Pulumi rerun this script, to renew the token on a retry. With `delete`, the script
+# removes the node from the cluster.
 : "${HAS_ETCD:?}" "${ADDRESS:?}" "${IDENTITY:?}" "${TOKEN_ID:?}" "${TOKEN_SECRET:?}" "${TOKEN_MINUTES:?}" "${ADMISSION:?}"
 
 main() {
@@ -20,7 +19,7 @@ main() {
     phase "already a node"
     return
   fi
-  # When this step reruns (`update`), an existing Node belongs to this same machine, which may have partly joined.
+  # Clean up after the previous machine only on the first run. On a rerun (`update`), the Node belongs to this machine.
   [[ ${1:-} == update ]] || clear_earlier_machine
   if [[ $HAS_ETCD == true ]]; then
     clear_predecessors

@@ -24,8 +24,8 @@ export function loginSettings(logins: RegistryLogins): string {
 }
 
 /**
- * Variables for containerd-settings.sh. The arguments are the cluster's settings, the pool's settings and the registry
- * credentials, each as TOML or empty.
+ * The input variables of the script containerd-settings.sh. The arguments are the cluster's settings, the pool's
+ * settings and the registry credentials, each as TOML or empty.
  */
 export function containerdValues(...settings: readonly string[]): Readonly<Record<string, Value>> {
     // Declare version 3, like the main config.toml. containerd treats a file without `version` as version 1.

@@ -92,7 +92,7 @@ export interface JoiningArgs {
     readonly context: JoiningContext;
 }
 
-/** The part of NodeContext that scripts on the node itself need. It omits the admin kubeconfig. */
+/** The cluster-wide settings for scripts that run on a node. They exclude the admin kubeconfig. */
 export type JoiningContext = Omit<NodeContext, "admin" | "adminKubeconfig" | "origin" | "pki"> & {
     readonly pki: Pick<Pki, "ca" | "caCertHash" | "controlPlaneFiles" | "etcdClient">;
 };
@@ -109,7 +109,6 @@ export interface NodeArgs extends JoiningArgs {
     readonly dependsOn: readonly pulumi.Resource[];
 }
 
-/** Builds the settings shared by all nodes of a cluster. */
 export function nodeContext(
     { config, platform, origin }: Pick<NodeContext, "origin"> & { config: ClusterConfig; platform: Platform },
     pki: Pki,
@@ -124,7 +123,7 @@ export function nodeContext(
     };
 }
 
-/** Builds the shared settings for the steps that run on the nodes themselves. */
+/** Builds the cluster-wide settings for the scripts that install and join a node. */
 export function joiningContext(
     config: ClusterConfig,
     platform: Pick<

@@ -53,7 +53,7 @@ export function registration({ machine, taints, kubeletExtraArgs = {}, context }
         }));
 }
 
-/** Adds the platform's kubelet flags to the user's. Both may set node labels. */
+/** Merges the platform's kubelet flags with the user's. If both set `node-labels`, the labels are combined. */
 function mergeFlags(user: ExtraArgs, platform: ExtraArgs): ExtraArgs {
     const labels = [user, platform].flatMap((flags) => flags["node-labels"] ?? []).filter((text) => text !== "");
     return { ...user, ...platform, ...(labels.length === 0 ? {} : { "node-labels": labels.join(",") }) };

@@ -25,8 +25,8 @@ needs_drain() {
   [[ -n $1 && (${kubelet%.*} != "${KUBERNETES_VERSION%.*}" || $containerd != "$CONTAINERD_VERSION") ]]
 }
 
-# Waits until the pool's maxUnavailable allows this drain. Pulumi's ordering is not enough: it does not cover nodes that
-# joined during an unfinished `pulumi up`, so their drains may all start at once.
+# Waits until the pool's maxUnavailable allows this drain. Pulumi normally orders the drains, but after an interrupted
+# `pulumi up` it may start several at once.
 wait_for_pool_capacity() {
   open_pool_lock
   wait_for "$turn_limit_seconds" "other nodes of the pool $POOL to be available" lock_if cordon_if_pool_has_room ||
@@ -40,8 +40,8 @@ cordon_if_pool_has_room() {
   pool_has_room && mark_drained "$reason" && kubectl cordon "$NODE"
 }
 
-# Whether fewer than maxUnavailable nodes of the pool are drained for this upgrade. Nodes that are being removed, or
-# were drained for an upgrade that was then reverted, do not count, because they may be waiting for this node.
+# Whether fewer than maxUnavailable nodes of the pool are drained for this upgrade. Nodes drained for other reasons are
+# not counted, since that could cause a deadlock.
 pool_has_room() {
   local record room places names nodes away
   record=$(kubectl --namespace kube-system get configmap pulumi-kubeadm --output "jsonpath={.data.maxUnavailable-$POOL}/{.data.places}/{.data.names}") || return 1

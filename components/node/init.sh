@@ -27,8 +27,8 @@ main() {
   fi
   phase "kubeadm init"
   run_kubeadm init --skip-token-print --skip-certificate-key-print "$(preflight_flag)" "${restored[@]}" || explain_kubeadm
-  # Upload the kubelet configuration again. In some releases, `kubeadm init` uploads this machine's resolvConf as the
-  # setting for all nodes, while this phase alone does not.
+  # Upload the kubelet configuration again. In some versions, a full `kubeadm init` wrongly stores this machine's
+  # resolvConf as the setting for all nodes.
   run_kubeadm init phase upload-config kubelet || explain_kubeadm
   if [[ -n $SNAPSHOT_CHECKSUM ]]; then
     delete_stale_nodes

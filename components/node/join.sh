@@ -5,8 +5,8 @@
 main() {
   one_at_a_time
   start_log join
-  # Only control planes have this function. Workers bypass the proxy entirely, which is safe because they run no static
-  # pods that would inherit NO_PROXY.
+  # Keep cluster traffic off the HTTP proxy. Control planes define a function that lists exact exceptions, because their
+  # static pods inherit NO_PROXY. Workers can use "*".
   if declare -F keep_cluster_off_proxy >/dev/null; then
     keep_cluster_off_proxy
   else
@@ -20,7 +20,7 @@ main() {
   place_files
   phase "kubeadm join"
   (run_kubeadm join "$(preflight_flag)" || exit) &
-  # Only control planes define wake_kubelet. A machine with the CA key is a control plane.
+  # On a control plane (which has the CA key), restart the kubelet once the API server is up, to speed up the join.
   if [[ -e /etc/kubernetes/pki/ca.key ]]; then
     wake_kubelet $!
   fi
@@ -43,8 +43,8 @@ own_node() {
     get node "$NODE" --ignore-not-found --output "$1"
 }
 
-# Removes what `kubeadm reset` leaves in the cluster: the Node, which blocks a join with the same name while it is
-# Ready, and the etcd member, which blocks a new member at the same address.
+# Cleans up in the cluster before this machine rejoins. `kubeadm reset` leaves the Node and the etcd member behind, and
+# either can block the new join.
 leave_cluster() {
   systemctl stop kubelet
   if [[ -s /etc/kubernetes/admin.conf ]]; then
@@ -53,8 +53,8 @@ leave_cluster() {
     [[ $HAS_ETCD != true ]] || remove_member "https://$ADDRESS:2380" ||
       fail "the etcd member of an interrupted join could not be taken out" "the cluster does not answer" "bring the other control planes back first"
   elif [[ -s /etc/kubernetes/kubelet.conf ]]; then
-    # Wait until the Node is NotReady, because a kubelet may not delete its own Node. If the wait times out, let kubeadm
-    # try to join anyway.
+    # kubeadm refuses to join while a Ready Node has this name, and a kubelet may not delete its own Node. So wait for
+    # NotReady, and try the join even after a timeout.
     wait_for 120 "its Node to be NotReady" own_node_is_not_ready || true
   fi
 }

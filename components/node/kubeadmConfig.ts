@@ -70,8 +70,8 @@ const timeouts = {
     tlsBootstrap: "5m0s",
 };
 
-// A placeholder bootstrap token, which keeps kubeadm from creating its default token that is valid for a day. Nothing
-// reads the placeholder's random value, and its group has no permissions.
+// A dummy bootstrap token without permissions. If none were given, `kubeadm init` would create a real one that is valid
+// for a day.
 const unusedToken = {
     description: "Made by kubeadm init and not used.",
     ttl: "1m0s",
@@ -150,8 +150,8 @@ export function initConfiguration(args: NodeArgs): string {
 }
 
 /**
- * The JoinConfiguration of a node. kubeadm needs `discovery`; without it the document holds no secret and can be
- * displayed.
+ * kubeadm's JoinConfiguration for a node. Omit `discovery`, which holds the bootstrap token, to get a version that is
+ * safe to display.
  */
 export function joinConfiguration(args: JoinConfigurationArgs, discovery?: Discovery): string {
     return yamlDocument({
@@ -184,8 +184,8 @@ export function kubeletArgList({ address, kubeletArgs }: NodeArgs): { name: stri
 }
 
 /**
- * The API server flags. Pulumi compares lists by position, so this program's flags come first, where a flag that the
- * user adds does not shift them.
+ * The API server flags: built-in ones first, then the user's. This order keeps Pulumi's diff small when the user adds a
+ * flag.
  */
 function apiServerArgs(given: ExtraArgs): { name: string; value: string }[] {
     const own = Object.entries(gracefulShutdownFlags).filter(([name]) => given[name] === undefined);

@@ -6,8 +6,7 @@ ready_limit_seconds=300
 
 main() {
   one_at_a_time
-  # Pulumi passes `update` only when the SSH connection has changed; other changes replace this step. Do nothing in that
-  # case, so that the step succeeds even if the node is down.
+  # The argument `update` means that only the SSH settings changed, so there is nothing to do.
   [[ ${1:-} != update ]] || return 0
   wait_for_api
   phase "setting labels and taints"
@@ -39,9 +38,9 @@ node_records() {
     [[ -n $records ]] && echo "$records"
 }
 
-# change_set label|taint WANTED PREVIOUS [CURRENT_TAINTS]: applies WANTED, removes entries that are only in PREVIOUS,
-# and records WANTED in an annotation. CURRENT_TAINTS is needed because kubectl refuses to remove a taint that the node
-# lacks.
+# change_set label|taint WANTED PREVIOUS [CURRENT_TAINTS]: sets the WANTED labels or taints, and removes PREVIOUS ones
+# that are no longer wanted. Saves WANTED in an annotation for the next run. Only taints in CURRENT_TAINTS are removed,
+# since kubectl fails on an absent taint.
 change_set() {
   local kind=$1 wanted=$2 before=$3 present=${4:-} line arguments=()
   while read -r line; do

@@ -15,8 +15,8 @@ main() {
   install_credential_provider
   # kubeadm does not create this directory on workers, and without it the kubelet logs an error every second.
   [[ -d /etc/kubernetes/manifests ]] || install -d -m 0700 /etc/kubernetes/manifests
-  # On a node that has joined, only download: the rolling update (settle.sh) installs later. Any other machine is
-  # reinstalled below, so that a failed join is not retried with the old settings.
+  # On a running node, only download the binaries; the rolling update installs them later. A machine that has not joined
+  # gets a full installation below.
   if is_node && [[ -e /etc/kubernetes/pulumi-kubeadm/member ]]; then
     if [[ $ROLE == control-plane ]]; then
       renew_ended_certificates
@@ -63,15 +63,15 @@ prepare_kernel() {
   systemctl mask --quiet swap.target
 }
 
-# Lets the kubelet set logind's shutdown delay. unattended-upgrades sets it to 30 s in a file that would override the
-# kubelet's file, so that setting is moved to a file that sorts earlier. The kubelet reloads logind itself.
+# Lets the kubelet's graceful shutdown delay take effect in logind. The unattended-upgrades package would override it
+# with 30 s, so that package's setting is moved to a lower-priority file.
 order_shutdown_delays() {
   write_file /etc/systemd/logind.conf.d/50-pulumi-kubeadm.conf 0644 $'[Login]\nInhibitDelayMaxSec=30' || true
   write_file /etc/systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf 0644 "# 50-pulumi-kubeadm.conf" || true
 }
 
-# Prints the sysctls for Kubernetes. The syn_sent timeout is lowered from 120 s: for that long, conntrack sends an
-# unanswered Service connection, and new attempts from the same source port, to the same pod even if it is dead.
+# Prints the sysctls for Kubernetes. The conntrack syn_sent timeout is lowered from 120 s, so that connection attempts
+# to a Service stop going to a dead pod sooner.
 kernel_settings() {
   cat <<'SETTINGS'
 net.bridge.bridge-nf-call-iptables = 1

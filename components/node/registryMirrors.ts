@@ -25,8 +25,8 @@ export function hostsToml(urls: readonly string[], cas: RegistryCas = {}): strin
 }
 
 /**
- * Variables for containerd.sh that configure registry mirrors and CAs. A registry that has a CA but no mirrors of its
- * own gets the default mirrors.
+ * The input variables of the script containerd.sh that configure registry mirrors and CAs. A registry that has a CA but
+ * no mirrors of its own gets the default mirrors.
  */
 export function mirrorValues(mirrors: RegistryMirrors, cas: RegistryCas = {}): Readonly<Record<string, Value>> {
     const registries = Object.keys({ ...mirrors, ...cas });
@@ -39,9 +39,8 @@ export function mirrorValues(mirrors: RegistryMirrors, cas: RegistryCas = {}): R
 }
 
 /**
- * The `ca` setting, which points at the `hosts.toml` file that embeds the certificate. This works because containerd
- * ignores unknown TOML fields and any text around a PEM block. With one file, the settings and the CA are updated,
- * checked and removed together.
+ * The `ca` line of a containerd `hosts.toml`. It points at that same file, which embeds the PEM certificate, so that
+ * there is only one file to manage. containerd ignores the text around a PEM block.
  */
 function caLine(host: string): string {
     return `ca = "/etc/containerd/certs.d/${host}/hosts.toml"`;

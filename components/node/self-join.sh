@@ -91,7 +91,7 @@ complete_launch() {
   }
 }
 
-# run_part LIMIT TEXT: fills in the instance's placeholders, and runs the script on bash's stdin, as over SSH.
+# run_part LIMIT TEXT: replaces placeholders such as @INSTANCE@ in the script TEXT, then runs it with a time limit.
 run_part() {
   local text=$2
   text=${text//@INSTANCE@/"$NODE"}

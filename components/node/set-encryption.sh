@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Writes the encryption keys for Secrets on a control plane, and waits until its API server has loaded them.
-# All keys can decrypt. New data is encrypted with key LEAST_VERSION, or with the current key if that is newer. Version
-# 0 means no encryption.
+# Writes the Secrets encryption keys on a control plane, and waits until its API server has loaded them. All keys can
+# decrypt. The key that encrypts is raised to version LEAST_VERSION, and never lowered. Version 0 means no encryption.
 : "${FILE:?}" "${KEYS[@]:?}" "${LEAST_VERSION:?}"
 
 export KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Sets the sysctls whose names have a glob, for the network interfaces that exist now. systemd sets them for later ones.
+# Applies sysctls with wildcards, such as net.ipv4.conf.lxc*.rp_filter, to the existing network interfaces. systemd
+# applies them to interfaces created later.
 : "${GLOBS[@]-}" "${EXPLICIT[@]-}" "${PREPARED?}"
 
-# Sorts just before the file of set-sysctls.sh.
+# This file name sorts before that of the sysctls without wildcards, so that those take precedence.
 readonly settings=/etc/sysctl.d/99-zy-pulumi-kubeadm-globs.conf
 
 main() {
@@ -19,7 +20,8 @@ main() {
   write_file "$settings" 0644 "$(printf '%s\n' "${GLOBS[@]}")" || true
 }
 
-# set_matches GLOB VALUE: as in sysctl.d, a parameter that is also configured by its full name is skipped.
+# set_matches GLOB VALUE: sets all sysctls that match GLOB, except those that the user also configured by their full
+# name.
 set_matches() {
   local root=/proc/sys path name error
   for path in $(compgen -G "$root/$(tr ./ /. <<<"$1")" || true); do

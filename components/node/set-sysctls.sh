@@ -6,8 +6,7 @@
 # The settings file, named to sort after all others, including 99-sysctl.conf. A comment above each parameter holds its
 # original value.
 readonly settings=/etc/sysctl.d/99-zz-pulumi-kubeadm.conf
-# A file that earlier releases wrote to load nf_conntrack, which prepare.sh now loads. This script only cleans the file
-# up.
+# An obsolete file from earlier releases, which this script deletes.
 readonly modules=/etc/modules-load.d/pulumi-kubeadm-conntrack.conf
 
 main() {

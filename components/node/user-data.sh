@@ -17,8 +17,8 @@ main() {
   systemctl start --no-block "$unit.service"
 }
 
-# Prints the service, which resumes after a reboot and disables itself on success. Type=exec keeps the boot from waiting
-# for it. Waiting would deadlock, because the service waits for cloud-init and cloud-init waits for the boot.
+# Prints the systemd unit that joins the cluster. It runs at each boot until it succeeds. Type=exec lets the boot
+# continue, which avoids a deadlock: the unit itself waits for cloud-init to finish.
 service() {
   cat <<UNIT
 [Unit]

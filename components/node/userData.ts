@@ -14,8 +14,7 @@ const firstBoot = new Script("components/node/user-data.sh");
 /** EC2's size limit for user data, before base64 encoding. */
 const limitBytes = 16384;
 
-// Placeholders for values that only the instance knows; self-join.sh fills them in. `joinValues` inserts a dot into the
-// token placeholder, as it does into a real token.
+// Placeholders for values that are known only when the EC2 instance boots. self-join.sh fills them in.
 const instance = {
     name: "@INSTANCE@",
     address: "@ADDRESS@",
@@ -37,10 +36,13 @@ export interface UserDataArgs {
     readonly pool: Pick<SelfJoiningPool, "name" | "parameter" | "group" | "hook">;
     /** The cluster's KubeletConfiguration. An instance reads it from the cluster only once, when it joins. */
     readonly kubelet: string;
-    /** Variables for prepare.sh and join.sh, with placeholders for values that only the instance knows. */
+    /**
+     * The input variables of the script prepare.sh and join.sh, with placeholders for values that only the instance
+     * knows.
+     */
     readonly prepare: Readonly<Record<string, Value>>;
     readonly join: Readonly<Record<string, Value>>;
-    /** @default none */
+    /** Kernel parameters. @default none */
     readonly sysctls?: Sysctls;
 }
 
@@ -77,8 +79,8 @@ export function userData({ pool, kubelet, prepare, join, sysctls = {} }: UserDat
 }
 
 /**
- * Shell code that runs `script` after the preceding script. It first releases the machine's lock, which both scripts
- * acquire.
+ * Shell code that appends a second script to the user data. It first releases the first script's lock (descriptor 9),
+ * which the second one needs.
  */
 function followingScript(script: string): string {
     return `exec 9>&-\nbash -s -- create <<<${quote(script)}\n`;

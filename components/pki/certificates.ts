@@ -57,9 +57,9 @@ export const adminCertificate: Leaf = {
 };
 
 /**
- * The client certificate with which this program's scripts call the API server or external etcd. It is valid as long as
- * the CA, because removing a node uses the certificate stored by the last `pulumi up`, which may be years old. The long
- * validity adds no risk, because the same Pulumi state holds the CA's key.
+ * The client certificate with which pulumi-kubeadm's scripts call the API server or external etcd. It lasts as long as
+ * the CA, because Pulumi deletes a node with saved inputs that may be years old. This adds no risk: the Pulumi state
+ * also holds the CA's key.
  */
 export const stepsCertificate: Leaf = {
     commonName: "pulumi-kubeadm",

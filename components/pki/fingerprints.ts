@@ -4,8 +4,8 @@ import { resolveOutputs } from "../../base/resolveOutputs";
 import { throwAll } from "../../base/problems";
 
 /**
- * The keys that must never change during a cluster's life. Maps the suffix of each resource's name to the resource
- * property that is fingerprinted.
+ * The CA keys and other secrets that must never change. Each entry maps a Pulumi resource's name suffix to the property
+ * that is hashed to detect a change.
  */
 export const permanentKeys = {
     "kubernetes-key": "publicKeyPem",
@@ -15,7 +15,7 @@ export const permanentKeys = {
     "encryption-seed": "result",
 } as const;
 
-/** Key fingerprints, by the names in `permanentKeys`. */
+/** Hashes of the CA keys and the other secrets in `permanentKeys`, by name. */
 export type Fingerprints = Readonly<Record<string, string>>;
 
 /** Identifies a key without revealing it. */

@@ -74,7 +74,8 @@ export class Pki extends pulumi.ComponentResource {
 
         const permanent = { parent: this, ...(protect ? { protect } : {}) };
         const fingerprints: Record<string, pulumi.Output<string>> = {};
-        // Each secret depends on its fingerprint check, so no script receives a key that fails the check.
+        // Yields a secret only after checking that its key is unchanged, so that a regenerated key never reaches a
+        // machine.
         const verified = (key: string, covered: pulumi.Output<string>, secret = covered): pulumi.Output<string> => {
             fingerprints[key] = verifiedFingerprint(key, covered, expected[key]);
             return pulumi.all([secret, fingerprints[key]]).apply(([text]) => text);
@@ -97,7 +98,8 @@ export class Pki extends pulumi.ComponentResource {
             this.etcdClient = issue(`${name}-etcd-client`, this.ca("etcd"), client, this);
             this.etcdSteps = issue(`${name}-etcd-steps`, this.ca("etcd"), stepsCertificate, this);
         }
-        // Create the seed even without encryption, so that no configuration change can delete it.
+        // Always create the seed of the encryption keys, even if encryption is off, so that no config change can delete
+        // it.
         const seed = new random.RandomPassword(`${name}-encryption-seed`, { length: 64, special: false }, permanent);
         this.encryptionSeed = verified("encryption-seed", seed.result);
         this.fingerprints = pulumi.output(fingerprints);

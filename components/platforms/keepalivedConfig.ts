@@ -14,14 +14,13 @@ export interface KeepalivedConfigArgs {
 }
 
 /**
- * Renders keepalived.conf for one machine; share-address.sh prepends the definition of `$interface`. A machine that
- * passes its health check has a higher priority, so the virtual IP moves away from an unhealthy machine. The IP does
- * not move between healthy machines, even if all of them were briefly unhealthy. If no machine is healthy, one still
- * holds the IP, so that connections are refused instead of timing out.
+ * Renders keepalived.conf for one machine; share-address.sh adds the definition of `$interface`. The virtual IP moves
+ * only from an unhealthy machine to a healthy one. If none is healthy, one still holds the IP, so that connections fail
+ * fast.
  */
 export function keepalivedConfig({ virtualAddress, address, peers, health, password }: KeepalivedConfigArgs): string {
-    // A machine without peers lists the virtual IP as a dummy peer. With an empty list keepalived would use multicast,
-    // and every switch between unicast and multicast releases the virtual IP.
+    // Without peers, list the virtual IP as a dummy peer. An empty list would switch keepalived to multicast, which
+    // briefly drops the virtual IP.
     const others = peers.length === 0 ? [virtualAddress] : peers;
     // The timers below tolerate one slow health check: the next check completes before a peer would take over the
     // virtual IP.

@@ -8,7 +8,7 @@ export interface Endpoint {
     /** The address that the operator's computer uses. */
     readonly forOperator: string;
     /**
-     * The SAN that API server certificates need in addition to the host of `forNodes`. @default the host of
+     * An extra SAN for the API server certificates, so that the operator can connect. @default the host of
      * `forOperator`
      */
     readonly certSAN?: string;
@@ -34,7 +34,7 @@ export interface CredentialProvider {
 export interface SelfJoiningPool {
     readonly name: string;
     readonly labels: Readonly<Record<string, string>>;
-    /** "key=value:Effect" or "key:Effect". */
+    /** Taints, as "key=value:Effect" or "key:Effect". */
     readonly taints: readonly string[];
     /** KubeletConfiguration fields that override the cluster-wide ones. */
     readonly kubelet: Readonly<Record<string, unknown>>;
@@ -49,10 +49,7 @@ export interface SelfJoiningPool {
 
 /** What the stack remembers about its machines from one `pulumi up` to the next. */
 export interface MachineRecords {
-    /**
-     * The host numbers (offsets in the subnet) assigned to local machines whose address cannot be derived from their
-     * name.
-     */
+    /** On platform `local`: the subnet offset of each node of `workerPools`, which determines its IP address. */
     readonly hosts: Readonly<Record<string, number>>;
     /**
      * How often each machine has been replaced through the config key `replace`, by machine name. A missing name means
@@ -61,9 +58,9 @@ export interface MachineRecords {
     readonly generations: Readonly<Record<string, number>>;
     /** On the `hosts` platform: each machine's address, host key and `identity` field from when it was added. */
     readonly machines?: Readonly<Record<string, string>>;
-    /** `origin` is the id of the etcd restore that the cluster's data came from. A new id recreates all machines. */
+    /** `origin` identifies the last etcd restore. A new value recreates all machines. */
     readonly restore: { readonly origin: string };
-    /** Whether an earlier update finished creating the cluster. @default false */
+    /** Whether an earlier `pulumi up` finished creating the cluster. @default false */
     readonly exists?: boolean;
     /** Whether this `pulumi up` rebuilds the cluster from an etcd snapshot. @default false */
     readonly isRestored?: boolean;
@@ -78,16 +75,16 @@ export interface Platform {
     /** Machines that run HAProxy; empty if the platform has its own load balancer or needs none. */
     readonly loadBalancers: readonly Machine[];
     /**
-     * A callback that receives the HAProxy resource of each load balancer. The platform uses it to replace one load
-     * balancer only while the other is serving.
+     * Called with the Pulumi resources that install HAProxy. The platform waits for them, so that it never replaces
+     * both load balancers at once.
      */
     readonly whenBalancing?: (balancers: readonly pulumi.Resource[]) => void;
     readonly endpoint: pulumi.Output<Endpoint>;
     /** Resources that must exist before a machine can reach the endpoint. */
     readonly wayToEndpoint: readonly pulumi.Resource[];
-    /** The keepalived resources to wait for before using the virtual IP. Empty if waiting would cause a deadlock. */
+    /** The keepalived resources that nodes must wait for before they use the virtual IP, if any. */
     readonly movingEndpoint?: readonly pulumi.Resource[];
-    /** The admin machine, which runs kubectl against the load balancer. */
+    /** The machine on which scripts run kubectl: the load balancer, the bastion, or the host named `admin`. */
     readonly admin: Machine;
     /** Base URL of a mirror that is built into every machine of this platform. Overrides the `mirror` key. */
     readonly mirror?: string;

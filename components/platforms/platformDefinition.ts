@@ -20,16 +20,16 @@ export interface PlatformDefinition extends PlatformTraits {
      * machine.
      */
     readonly changes: (before: PlatformFacts, after: PlatformFacts, replaced: readonly string[]) => PlatformChanges;
-    /**
-     * Assigns offsets in the subnet to the machines whose address cannot be derived from their name, keeping earlier
-     * assignments.
-     */
+    /** Assigns subnet offsets (and so IP addresses) to nodes that have no fixed one. Nodes in `before` keep theirs. */
     readonly assignHosts: (nodes: readonly string[], before: MachineRecords["hosts"]) => MachineRecords["hosts"];
     /** Whether the platform provides a mirror directory with all software on its machines. @default false */
     readonly bringsMirror?: boolean;
     /** The extra software that a mirror must hold for this platform. @default none */
     readonly software?: (config: ClusterConfig) => PlatformSoftware;
-    /** Creates the machines. They depend on `data`, a marker resource that an etcd restore replaces. */
+    /**
+     * Creates the machines. They must depend on the Pulumi resource `data`, which is replaced when etcd is restored
+     * from a snapshot.
+     */
     readonly create: (
         config: ClusterConfig,
         controlPlaneEndpoint: string,
@@ -52,7 +52,7 @@ export interface PlatformFacts {
     readonly machines?: Readonly<Record<string, string>>;
     /** The size of each machine that the platform creates. */
     readonly sizes?: Readonly<Record<string, string>>;
-    /** SSH login of the admin machine. Not set on platform local. */
+    /** The SSH login of the machine that runs kubectl. Not set on platform `local`. */
     readonly adminLogin?: string;
 }
 
@@ -61,7 +61,7 @@ export interface PlatformChanges {
     /** Error messages for changes that are not allowed, each with a safe alternative. */
     readonly refusals?: readonly string[];
     /**
-     * The changed config keys that give the API server a new host name for operators. That name is in the API server
+     * The changed config keys that alter the API host name in the user's kubeconfig. The API servers then need new
      * certificates.
      */
     readonly operatorKeys?: readonly string[];

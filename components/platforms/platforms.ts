@@ -16,8 +16,8 @@ export function endpointForNodes(config: ClusterConfig): string {
 }
 
 /**
- * Creates the machines of the configured platform. They depend on `data`, a marker resource that an etcd restore
- * replaces.
+ * Creates the machines of the configured platform. They depend on the Pulumi resource `data`, which is replaced when
+ * etcd is restored from a snapshot.
  */
 export async function createPlatform(
     config: ClusterConfig,

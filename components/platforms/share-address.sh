@@ -60,8 +60,8 @@ install_keepalived() {
   DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=300 install --yes --quiet keepalived >/dev/null
 }
 
-# Prints the desired configuration plus the peers that are being removed. They stay listed until the update ends,
-# because a peer that stops receiving VRRP packets would take the address too.
+# Prints the new keepalived configuration, but keeps the peers that are about to be removed. If they stopped receiving
+# VRRP packets while still running, they would take the virtual IP too.
 with_leaving_peers() {
   local described leaving="" heading="unicast_peer {"
   described=$(<"$address_config")
@@ -76,15 +76,15 @@ peers_in() {
   sed --quiet '/unicast_peer {/,/}/ s/^ *\([0-9.]*\)$/\1/p' "$1"
 }
 
-# Whether any machine holds the address. A refused connection counts as yes.
+# Whether any machine holds the virtual IP. Even a refused connection proves that one does.
 address_is_held() {
   local seen
   [[ -z $(ip -4 address show to "$VIRTUAL_ADDRESS") ]] || return 0
   seen=$(timeout 2 bash -c "exec 3<>/dev/tcp/$VIRTUAL_ADDRESS/6443" 2>&1) || [[ $seen == *"Connection refused"* ]]
 }
 
-# Handles the deletion of this script's Pulumi resource. If it is the machine's last such resource, this removes the
-# keepalived setup. If a newer resource has replaced it, this only drops the removed peers from the configuration.
+# Runs when Pulumi deletes this resource, and removes the keepalived setup. If the resource was only replaced by a newer
+# one, keepalived stays, and just the removed peers are dropped from its configuration.
 delete_share() {
   local sum
   [[ -e $address_shares ]] || return 0

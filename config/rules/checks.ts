@@ -3,18 +3,21 @@ import { type NameList, namesOf } from "../tables/upstream";
 import { secondsOf } from "../values/goSyntax";
 import { isList, type Json, quoted } from "../values/readers";
 
-/** Validates a value whose type is right. Returns the error text that follows the name of its flag or field. */
+/**
+ * Validates the value of a flag or field, after its type has been checked. Returns an error message without the name,
+ * or undefined if valid.
+ */
 export type Check = (value: Json, version: string) => string | undefined;
 
-/** Checks by the name of a flag or field. */
+/** Value checks, keyed by the name of the flag or field that they validate. */
 export type Checks = Readonly<Record<string, Check>>;
 
-/** The first problem among several items. */
+/** Checks the items in order, and returns the first error message, if any. */
 export function firstProblem<T>(items: readonly T[], problemOf: (item: T) => string | undefined): string | undefined {
     return items.map((item) => problemOf(item)).find((problem) => problem !== undefined);
 }
 
-/** Checks a string, or each string of a list. An empty string selects the default. */
+/** Builds a check for a string or a list of strings. Empty strings always pass, since they mean "use the default". */
 export function eachText(problemOf: (text: string, version: string) => string | undefined): Check {
     return (value, version) =>
         firstProblem(isList(value) ? value : [value], (text) => {
@@ -23,24 +26,28 @@ export function eachText(problemOf: (text: string, version: string) => string | 
         });
 }
 
-/** Allows only strings that pass a test. */
+/** Builds a check that reports `problem` for any string that fails `isValid`. */
 export function textThat(isValid: (text: string) => boolean, problem: string): Check {
     return eachText((text) => (isValid(text) ? undefined : problem));
 }
 
-/** Allows only these words. */
+/** Builds a check that accepts only the listed values. */
 export function among(...words: readonly string[]): Check {
     return textThat((text) => words.includes(text), `is not known; use ${words.join(" or ")}`);
 }
 
-/** Allows only the names that the cluster's Kubernetes version knows. */
+/**
+ * Builds a check that accepts only names (of admission plugins, for example) that exist in the cluster's Kubernetes
+ * version.
+ */
 export function knownIn(list: NameList): Check {
     return eachText((text, version) => {
         const names = namesOf(list, version);
         if (names.includes(text)) {
             return undefined;
         }
-        // Only typos get a suggestion: PodSecurity is no substitute for PodSecurityPolicy.
+        // Suggest only names of similar length, to catch typos. Suggesting PodSecurity for PodSecurityPolicy would
+        // mislead.
         const similar = names.filter((name) => Math.abs(name.length - text.length) <= 2);
         return names.length < 10
             ? `is not known; use ${names.join(" or ")}`
@@ -48,7 +55,7 @@ export function knownIn(list: NameList): Check {
     });
 }
 
-/** Allows only a range of numbers or durations, including its ends. */
+/** Builds a check that a number or duration is between `least` and `most`, inclusive. */
 export function range(least: number | string, most: number | string = Infinity): Check {
     const size = (value: Json): number => (typeof value === "string" ? secondsOf(value) : Number(value));
     const allowed = most === Infinity ? `${least} or more` : `${least} to ${most}`;
@@ -63,5 +70,5 @@ export function forAll(names: readonly string[], check: Check): Checks {
     return Object.fromEntries(names.map((name) => [name, check]));
 }
 
-/** Hidden metrics can be shown only for the previous minor, so an upgrade outdates the value. */
+/** Validates `show-hidden-metrics-for-version`, which must name the minor version before the cluster's. */
 export const previousMinor: Check = (value, version) => among(`1.${Number(version.split(".")[1]) - 1}`)(value, version);

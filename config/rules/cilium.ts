@@ -1,6 +1,6 @@
 import type { ClusterConfig } from "../clusterConfig";
 
-/** Helm values that are derived from config keys, with the key that sets each. */
+/** Helm values that the user must not set directly, each mapped to the config key that controls it. */
 const derivedValues = {
     kubeProxyReplacement: "kubeProxyMode: none",
     k8sServiceHost: "controlPlaneEndpoint",

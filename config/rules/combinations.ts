@@ -4,10 +4,15 @@ import { gatesProblem } from "./featureGates";
 
 type Fields = Readonly<Record<string, Json>>;
 
-/** A rule about several fields of a component. Returns the problem, or false. */
+/**
+ * Checks that related kubelet or kube-proxy settings are consistent. Returns an error message, or false if they are.
+ */
 export type Combination = (fields: FieldReader, version: string) => string | false;
 
-/** Reads fields by dotted name from layers of settings, of which later ones win. It records which fields were read. */
+/**
+ * Looks up settings by a dotted path, such as "kubeReserved.cpu". Later layers (a pool's settings) override earlier
+ * ones (the cluster's). `read` collects the fields that were looked up.
+ */
 export class FieldReader {
     readonly read = new Set<string>();
 
@@ -17,13 +22,13 @@ export class FieldReader {
         return this.values(field).at(-1);
     }
 
-    /** Whether a field has a value other than Go's zero value. */
+    /** Whether a field is set to something other than false, 0 or an empty value. */
     has(field: string): boolean {
         const value = this.value(field) ?? null;
         return typeof value === "object" ? Object.keys(value ?? {}).length > 0 : Boolean(value);
     }
 
-    /** A duration. As in Kubernetes, zero selects the default. */
+    /** Reads a duration field in seconds. Returns the default, `standard`, if the field is unset or zero. */
     seconds(field: string, standard = 0): number {
         const value = this.value(field);
         return (typeof value === "string" ? secondsOf(value) : 0) || standard;
@@ -51,7 +56,10 @@ export class FieldReader {
     }
 }
 
-/** Runs the rules, but ignores one that reads a top-level field whose effective value is uncertain. */
+/**
+ * Runs the rules and returns their errors. Drops an error that is based on a field for which `isUncertain` is true,
+ * such as a field that a command-line flag overrides.
+ */
 export function combinationProblems(
     rules: readonly Combination[],
     layers: readonly Fields[],
@@ -65,13 +73,16 @@ export function combinationProblems(
     });
 }
 
-/** Validates `featureGates`. A gate of a pool may depend on a gate of the cluster. */
+/**
+ * Validates `featureGates`. The cluster's and the pool's gates are checked together, since one gate can require
+ * another.
+ */
 export const validGates: Combination = (fields, version) => {
     const problem = gatesProblem(fields.map("featureGates"), { version });
     return problem !== undefined && `featureGates${problem}`;
 };
 
-/** Requires the field `needed` if `field` has this value. */
+/** Builds a rule: if `field` is or contains `value`, the field named `needed` must be set too. */
 export function needs([field, value]: readonly [string, string], needed: string): Combination {
     return (fields) =>
         (fields.value(field) === value || fields.list(field).includes(value)) &&

@@ -79,7 +79,9 @@ const own: Readonly<Record<string, string>> = {
         "must match the cgroup driver of the kubelet; leave it out",
 };
 
-/** The values that nodes have for the settings in `own`. A table may be stated in part. */
+/**
+ * The containerd settings that nodes depend on, by TOML path. The user may repeat these values, but not change them.
+ */
 function requiredValues(version: string): Readonly<Record<string, unknown>> {
     const pause = Object.entries(kubernetesParts).find(([minor]) => version.startsWith(`${minor}.`))?.[1].pauseImage;
     return {
@@ -95,8 +97,8 @@ function requiredValues(version: string): Readonly<Record<string, unknown>> {
 }
 
 /**
- * Validates the containerd TOML: only known keys and plugins, and no managed settings. Plugin fields are checked later,
- * on the machine.
+ * Rejects unknown keys and plugins in the containerd TOML, and settings that pulumi-kubeadm controls. The fields inside
+ * a plugin are checked later, on the machine.
  */
 export function containerdRules({ containerd, workerPools, kubernetesVersion }: ClusterConfig): string[] {
     const required = requiredValues(kubernetesVersion);
@@ -138,7 +140,7 @@ function unknown(names: readonly string[], known: readonly string[], what: strin
         });
 }
 
-/** The dotted paths of the values that differ from the required ones, and of the tables that contain them. */
+/** Lists the dotted path of each TOML value that differs from `required`, plus the paths of its parent tables. */
 function changedPaths(table: object, required: Readonly<Record<string, unknown>>, above = ""): string[] {
     return Object.entries(table).flatMap(([name, value]: [string, unknown]) => {
         const path = `${above}${name}`;

@@ -4,7 +4,7 @@ import type { PlatformTraits } from "../platformTraits";
 import { poolsOf } from "../pools";
 import { etcdNames } from "./etcd";
 
-/** The name is also the value of the label kubernetes.io/hostname. */
+/** Node names are limited to 63 characters, because they are also used as the label kubernetes.io/hostname. */
 const lengthLimit = 63;
 
 /** The node names that the user chose, by machine name. */

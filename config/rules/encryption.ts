@@ -2,8 +2,8 @@ import type { ClusterConfig } from "../clusterConfig";
 import { encryptionFlags } from "../encryption";
 
 /**
- * The highest allowed `encryptionKeyVersion`. There is a limit because API servers hold every key up to the configured
- * version. With weekly rotation, 1000 keys last longer than the cluster's CAs are valid.
+ * The highest allowed `encryptionKeyVersion`, since API servers must load all earlier keys too. It allows 19 years of
+ * weekly rotation.
  */
 const highest = 1000;
 

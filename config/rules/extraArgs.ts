@@ -61,13 +61,16 @@ export function extraArgsRules(config: ClusterConfig): string[] {
         : [...problems, ...flagCombinationRules(config)];
 }
 
-/** Whether `key` is an `*ExtraArgs` key whose component parses `flag` as a number. */
+/** Whether a flag takes a number. `key` selects the component, as in "apiServerExtraArgs". */
 export function takesNumber(key: string, flag: string): boolean {
     const table = [...extraArgsKeys, "kubeletExtraArgs" as const].find((each) => each === key);
     return table !== undefined && minorsWithTables().some((minor) => isNumeric(tableOf(table, minor).get(flag)));
 }
 
-/** Rejects managed and removed flags. Returns the error text that follows the flag name. */
+/**
+ * Rejects flags that pulumi-kubeadm sets itself, or that Kubernetes has removed. The caller prefixes the error with the
+ * flag name.
+ */
 function forbiddenFlagProblem(key: ExtraArgsKey, flag: string, version: string): string | undefined {
     const minor = parseVersion(version)?.minor ?? 0;
     const removed = removedFlags.find((each) => each.key === key && each.flag.test(flag) && minor >= each.since);
@@ -85,8 +88,8 @@ function kubeletAuthorityProblem(flag: string, config: ClusterConfig): string | 
 }
 
 /**
- * Checks that the files named by a flag are mounted into the static pod. Returns the error text that follows the flag
- * name.
+ * Checks that the files named by a flag are mounted into the static pod. The caller prefixes the returned error with
+ * the flag name.
  */
 function fileProblem(
     key: ExtraArgsKey,
@@ -103,7 +106,7 @@ function fileProblem(
     // `controlPlaneFiles` are mounted read-only, so the audit log cannot be written there.
     const isWritten = flag === "audit-log-path";
     const userPatches = patchesOf(name, pod === undefined ? patches : { ...patches, [filePatch(pod)]: "" });
-    // A custom image may contain the file.
+    // Skip the check if a patch sets a custom image, since the file may be part of that image.
     if (!isWritten && userPatches.some((patch) => imagesIn(patch, name).length > 0)) {
         return undefined;
     }

@@ -6,16 +6,19 @@ import { firstProblem } from "./checks";
 
 type Gates = Readonly<Record<string, Json>>;
 
-/** The gates that a component has. */
+/** Selects the list of known feature gates to validate against. */
 export interface GateScope {
     readonly version: string;
-    /** @default the gates that all Kubernetes components share */
+    /** Use "etcdGates" for etcd. @default "gates", the feature gates of Kubernetes */
     readonly table?: "gates" | "etcdGates";
-    /** Whether the component emulates another version, whose defaults and locks differ. @default false */
+    /**
+     * Whether the component emulates an older version (`--emulated-version`), which changes the gates' defaults.
+     * @default false
+     */
     readonly isEmulated?: boolean;
 }
 
-/** Validates a `feature-gates` flag. Returns the error text that follows the flag name. */
+/** Validates a `feature-gates` flag. The caller prefixes the returned error with the flag name. */
 export function gateFlagProblem(values: readonly string[], scope: GateScope): string | undefined {
     const pairs = pairsOf(values);
     const [name, wrong] = pairs.find(([, text]) => goBoolean(text) === undefined) ?? [];
@@ -25,7 +28,7 @@ export function gateFlagProblem(values: readonly string[], scope: GateScope): st
     return gatesProblem(Object.fromEntries(pairs.map(([gate, text]) => [gate, goBoolean(text) === true])), scope);
 }
 
-/** Rejects gates that are unknown, locked to the other value, or lack a gate that they depend on. */
+/** Rejects unknown feature gates, changes to locked gates, and gates whose prerequisite gate is disabled. */
 export function gatesProblem(
     gates: Gates,
     { version, table = "gates", isEmulated = false }: GateScope,
@@ -48,7 +51,10 @@ export function gatesProblem(
     return problem ?? (isEmulated ? undefined : dependencyProblem(gates, version));
 }
 
-/** Returns a function that says whether a gate is enabled; undefined if the gate is gone, or AllAlpha or AllBeta may decide. */
+/**
+ * Returns a function that tells whether a feature gate is enabled. The answer is undefined if this Kubernetes version
+ * lacks the gate, or if the result could depend on the AllAlpha or AllBeta gate.
+ */
 export function gateReader(gates: Gates, version: string): (name: string) => boolean | undefined {
     const states = tableOf("gates", version);
     return (name) => {

@@ -87,7 +87,8 @@ export function kubeletRules(config: ClusterConfig): string[] {
         ...Object.entries(config.workerPools).flatMap(([pool, settings]) =>
             [
                 ...fieldProblems(settings.kubelet, kubelet, version),
-                // Instances of an autoscaling pool have their own default for graceful shutdown.
+                // For an autoscaling pool, skip the rules about shutdownGracePeriod, which has a different default
+                // there.
                 ...combined([config.kubelet, settings.kubelet], settings.autoscaling && "shutdownGracePeriod").filter(
                     (problem) => !shared.includes(problem),
                 ),
@@ -145,7 +146,7 @@ function fieldProblems(fields: Fields, component: Component, version: string, ab
     });
 }
 
-/** Whether a top-level field has a problem of its own in any layer of settings. */
+/** Whether a top-level field has an invalid value, in either the cluster's or the pool's settings. */
 function isInvalid(field: string, layers: readonly Fields[], component: Component, version: string): boolean {
     return layers.some(
         ({ [field]: value }) => value !== undefined && fieldProblems({ [field]: value }, component, version).length > 0,

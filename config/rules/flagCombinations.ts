@@ -4,7 +4,7 @@ import type { ExtraArgs } from "../values/readers";
 import { among, type Checks, forAll, textThat } from "./checks";
 import { patchesOf } from "./patchContents";
 
-/** The file that each authorization mode needs. */
+/** Maps an authorization mode to the API server flag that names its required configuration file. */
 const modeFiles = { ABAC: "authorization-policy-file", Webhook: "authorization-webhook-config-file" };
 
 /** The API server validates these flags only if it writes an audit log. */
@@ -17,7 +17,10 @@ const auditLogChecks: Checks = {
     "audit-log-mode": among("batch", "blocking", "blocking-strict"),
 };
 
-/** Rejects API server flags that need or exclude another flag. Skipped if a patch sets flags too. */
+/**
+ * Rejects conflicting API server flags, and flags that lack a required companion flag. Skipped if a kubeadm patch also
+ * sets flags.
+ */
 export function flagCombinationRules({
     apiServerExtraArgs: flags,
     patches,

@@ -1,7 +1,7 @@
 import type { ExtraArgsKey } from "../tables/ownFlags";
 import { commaSeparated, goInteger } from "../values/goSyntax";
 
-/** Validates a flag's values. Returns the error text that follows the flag name, or undefined if valid. */
+/** Validates a flag's values. The caller prefixes the returned error with the flag name, or undefined if valid. */
 type Check = (values: readonly string[]) => string | undefined;
 
 /** Checks for flag values that the component would accept but that would break the cluster. */
@@ -16,7 +16,7 @@ const checks: Readonly<Record<ExtraArgsKey, Readonly<Record<string, Check>>>> = 
     etcdExtraArgs: { "listen-metrics-urls": metricsProblem, "quota-backend-bytes": quotaProblem },
 };
 
-/** Runs the flag's check, if it has one. Returns the error text that follows the flag name. */
+/** Runs the flag's check, if it has one. The caller prefixes the returned error with the flag name. */
 export function flagValueProblem(key: ExtraArgsKey, flag: string, values: readonly string[]): string | undefined {
     return checks[key][flag]?.(values);
 }
@@ -38,8 +38,8 @@ function modeProblem(values: readonly string[]): string | undefined {
 }
 
 /**
- * The only admission plugin that kubeadm enables beyond the API server's defaults. The user's
- * `enable-admission-plugins` replaces kubeadm's value, so it must include this plugin.
+ * The admission plugin that kubeadm enables. A user's `enable-admission-plugins` overrides kubeadm's, so it must list
+ * this plugin too.
  */
 const nodeRestriction = "NodeRestriction";
 

@@ -37,7 +37,7 @@ const common: Checks = {
     "tls-min-version": knownIn("tlsVersions"),
 };
 
-/** The values with which each component starts, beyond their types. */
+/** Checks for flag values that have the right type, but would stop the component from starting. */
 const checks: Readonly<Record<FlagKey, Checks>> = {
     apiServerExtraArgs: {
         ...common,
@@ -76,7 +76,10 @@ const checks: Readonly<Record<FlagKey, Checks>> = {
     },
 };
 
-/** Validates one of a component's flags as the component would. Returns the error text that follows the flag name. */
+/**
+ * Validates one of a component's flags as the component would. The caller prefixes the returned error with the flag
+ * name.
+ */
 export function flagProblem(key: FlagKey, flag: string, flags: ExtraArgs, version: string): string | undefined {
     const kind = tableOf(key, version).get(flag);
     const values = [flags[flag] ?? []].flat();
@@ -96,7 +99,7 @@ export function flagProblem(key: FlagKey, flag: string, flags: ExtraArgs, versio
     if (problem !== undefined || flag !== "feature-gates") {
         return problem;
     }
-    // Control plane components allow the prefix "kube:" if all gates have it.
+    // A gate may be written as "kube:Name=true", but only if every gate in the flag has that prefix.
     const gates = commaSeparated(values);
     const hasPrefix = componentNames[key].startsWith("kube-") && gates.every((gate) => /^\s*kube:/.test(gate));
     return gateFlagProblem(hasPrefix ? gates.map((gate) => gate.replace("kube:", "")) : gates, {
@@ -114,7 +117,7 @@ function unknownFlag(key: FlagKey, flag: string, version: string): string {
     return otherVersionProblem(key, flag, version) ?? ` is not a flag of ${componentNames[key]}; ${hint}`;
 }
 
-/** Checks each part of a comma-separated value, without what matches `ignored`. */
+/** Applies `check` to each item of a comma-separated value, after removing any text that matches `ignored`. */
 function eachPart(check: Check, ignored = /^$/): Check {
     return (value, version) =>
         check(
@@ -131,7 +134,7 @@ function texts(value: Json): string[] {
     return typeof value === "string" ? [value] : [];
 }
 
-/** Accepts "first", "first-last" and "first+count". */
+/** Whether the text is a port or a port range: "30000", "30000-32767" or "30000+100". */
 function isPortRange(text: string): boolean {
     const [, first, sign = "+", second = "0"] = /^(\d+)(?:([-+])(\d+))?$/.exec(text.trim()) ?? [];
     const last = Number(second) + (sign === "+" ? Number(first) : 0);

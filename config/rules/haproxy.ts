@@ -27,8 +27,8 @@ const headings = [
 ];
 
 /**
- * Checks that the cluster has a managed HAProxy and that extra lines stay in their section. HAProxy validates the
- * syntax later, on its machine.
+ * Validates the user's extra haproxy.cfg lines: the cluster must run HAProxy, and only `sections` may contain section
+ * headers. HAProxy checks the syntax later.
  */
 export function haproxyRules(config: ClusterConfig, platform: PlatformTraits): string[] {
     const { sections, ...lines } = config.haproxy;

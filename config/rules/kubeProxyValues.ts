@@ -5,7 +5,7 @@ import { compareVersions } from "../values/version";
 import { among, type Checks, forAll, previousMinor, range, textThat } from "./checks";
 import { type Combination, needs, validGates } from "./combinations";
 
-/** The allowed values of KubeProxyConfiguration fields, beyond their types. */
+/** Range and format checks for KubeProxyConfiguration fields. Types are checked separately. */
 export const kubeProxyChecks: Checks = {
     ...forAll(["clientConnection.burst", "conntrack.maxPerCore", "conntrack.min"], range(0)),
     ...forAll(["conntrack.tcpCloseWaitTimeout", "conntrack.tcpEstablishedTimeout"], range("0s")),
@@ -22,7 +22,7 @@ export const kubeProxyChecks: Checks = {
     showHiddenMetricsForVersion: previousMinor,
 };
 
-/** The combinations of fields with which kube-proxy does not start in this mode. */
+/** Rules that detect conflicting settings, which would stop kube-proxy from starting in the given proxy mode. */
 export function kubeProxyCombinations(mode: "iptables" | "nftables"): Combination[] {
     return [
         validGates,

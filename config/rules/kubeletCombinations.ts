@@ -2,7 +2,7 @@ import { quantityOf } from "../values/goSyntax";
 import { type Combination, type FieldReader, needs, validGates } from "./combinations";
 import { gateReader } from "./featureGates";
 
-/** The combinations of fields with which the kubelet does not start. */
+/** Rules that detect conflicting settings, which would stop the kubelet from starting. */
 export const kubeletCombinations: readonly Combination[] = [
     validGates,
     imageThresholds,
@@ -60,7 +60,7 @@ export const kubeletCombinations: readonly Combination[] = [
     gated("memoryReservationPolicy", "MemoryQoS", (fields, field) => fields.value(field) === "TieredReservation"),
 ];
 
-/** Requires a feature gate if a field is used. */
+/** Builds a rule that rejects a field if the feature gate that it needs is disabled. */
 function gated(
     field: string,
     gate: string,
@@ -79,7 +79,7 @@ function imageThresholds(fields: FieldReader): string | false {
 }
 
 function softEviction(fields: FieldReader): string | false {
-    // 0% and 100% disable a threshold.
+    // A threshold of 0% or 100% is disabled, so it needs no grace period.
     const [signal] =
         Object.entries(fields.map("evictionSoft")).find(
             ([name, value]) => value !== "0%" && value !== "100%" && !(name in fields.map("evictionSoftGracePeriod")),

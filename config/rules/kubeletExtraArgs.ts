@@ -4,7 +4,10 @@ import { goBoolean } from "../values/goSyntax";
 import type { ExtraArgs } from "../values/readers";
 import { flagProblem } from "./flags";
 
-/** A flag that the cluster depends on: why other values are refused, followed by the values that are accepted. */
+/**
+ * The restriction on a kubelet flag that the cluster depends on: an error message, and the values that the user may
+ * set.
+ */
 type Managed = readonly [reason: string, ...accepted: (string | boolean | undefined)[]];
 
 /** Validates `kubeletExtraArgs` of the cluster, of each pool and of each node. */
@@ -91,7 +94,10 @@ function clusterFlags({ dnsDomain, allowCgroupV1 }: ClusterConfig): Record<strin
     };
 }
 
-/** The flags that depend on the machine or its platform. `node` is undefined for flags that several nodes share. */
+/**
+ * Restrictions on machine-specific kubelet flags, such as `node-ip`. `node` is undefined when validating the flags of a
+ * pool or of the whole cluster.
+ */
 function machineFlags({ platform, hosts, nodes, awsAddons }: ClusterConfig, node?: string): Record<string, Managed> {
     const byAws: Managed = ["conflicts with the value that platform aws sets; leave the flag out"];
     const shared: Managed = ["would give several nodes the same ID; set it for each node in the key nodes"];

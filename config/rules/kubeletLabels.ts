@@ -5,14 +5,17 @@ import { type Check, firstProblem } from "./checks";
 const kubernetesDomains = /^([^/]+\.)?(kubernetes|k8s)\.io\//;
 const kubeletDomains = /^([a-z0-9.-]+\.)?(node|kubelet)\.kubernetes\.io\//;
 
-/** The reserved labels that a kubelet may set all the same. */
+/** The kubernetes.io labels that a kubelet is allowed to set on its own Node. */
 const wellKnownLabels = [
     /^kubernetes\.io\/(hostname|arch|os)$/,
     /^beta\.kubernetes\.io\/(instance-type|arch|os)$/,
     /^(topology|failure-domain\.beta)\.kubernetes\.io\/(region|zone)$/,
 ];
 
-/** Whether a label is below kubernetes.io or k8s.io, and outside the subdomains that are open to kubelets. */
+/**
+ * Whether a label is in the reserved domains kubernetes.io or k8s.io. Subdomains that kubelets may use, such as
+ * node.kubernetes.io, do not count.
+ */
 export function isReservedLabel(key: string): boolean {
     return kubernetesDomains.test(key) && !kubeletDomains.test(key);
 }

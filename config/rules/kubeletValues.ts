@@ -17,7 +17,7 @@ const quantity = "is not a quantity of 0 or more; for example 500m, 500Mi or 1G"
 const threshold = "is neither a positive quantity nor a percentage; for example 500Mi or 10%";
 const signals = knownIn("evictionSignals");
 
-/** The allowed values of KubeletConfiguration fields, beyond their types. */
+/** Range and format checks for KubeletConfiguration fields. Types are checked separately. */
 export const kubeletChecks: Checks = {
     "authorization.mode": required("Webhook", "any authenticated user could run commands in all pods"),
     enableServer: required(true, "kubelet health checks and pod logs would stop working"),

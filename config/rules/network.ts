@@ -110,8 +110,8 @@ export function policyRules({ cni, networkPolicies }: ClusterConfig): string[] {
  */
 function podRules(config: ClusterConfig): string[] {
     const mask = nodeMask(config);
-    // The pod limit is the number of addresses, minus 3 (network, bridge and broadcast), plus 2 (the kube-proxy and
-    // flannel pods use the host network).
+    // Three addresses are unusable (network, bridge and broadcast), but two pods need none (kube-proxy and flannel use
+    // the host network). So the pod limit is the number of addresses minus 1.
     const limit = 2 ** (32 - mask) - 1;
     const kubelets: [string, Readonly<Record<string, Json>>][] = [
         ["kubelet", config.kubelet],

@@ -24,8 +24,8 @@ export function nodeMask(config: MaskConfig): number {
 }
 
 /**
- * Rejects a node CIDR mask that does not fit podSubnet, or a flag that kubeadm ignores. Returns the error text that
- * follows the flag name.
+ * Rejects a node CIDR mask that does not fit podSubnet, or a flag that kubeadm ignores. The caller prefixes the
+ * returned error with the flag name.
  */
 export function nodeMaskProblem(flag: string, config: MaskConfig): string | undefined {
     const { podSubnet, controllerManagerExtraArgs: flags } = config;

@@ -1,7 +1,7 @@
 import { isScalar, parseAllDocuments, visit, type YAMLMap } from "yaml";
 import type { ClusterConfig } from "../clusterConfig";
 
-/** The texts of the patches for one of kubeadm's targets. */
+/** The contents of the kubeadm patches for one target, such as "kube-apiserver". */
 export function patchesOf(target: string, patches: ClusterConfig["patches"]): string[] {
     return Object.entries(patches).flatMap(([file, text]) => (file.startsWith(target) ? [text] : []));
 }
@@ -18,7 +18,10 @@ export function imagesIn(patch: string, container: string): string[] {
     );
 }
 
-/** The strings that `pick` finds in any map, and the values of JSON patch operations whose path matches. */
+/**
+ * Collects strings from a patch. In a merge patch, `pick` extracts them from each map. In a JSON patch, they are the
+ * values of the operations that match `path`.
+ */
 function collect(patch: string, path: RegExp, pick: (map: YAMLMap) => unknown): string[] {
     const found: unknown[] = [];
     for (const document of parseAllDocuments(patch)) {

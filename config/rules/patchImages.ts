@@ -4,7 +4,7 @@ import { compareVersions, parseVersion } from "../values/version";
 import { firstProblem } from "./checks";
 import { imagesIn } from "./patchContents";
 
-/** How many minors each container may be older than the cluster, according to Kubernetes' version skew policy. */
+/** How many minor versions each component may lag behind the cluster, under Kubernetes' version skew policy. */
 const allowedSkew: Readonly<Record<string, number>> = {
     "kube-apiserver": 0,
     "kube-controller-manager": 1,
@@ -14,7 +14,10 @@ const allowedSkew: Readonly<Record<string, number>> = {
 
 const containers: Readonly<Record<string, string>> = { corednsdeployment: "coredns", kubeproxydaemonset: "kube-proxy" };
 
-/** Rejects an image tag that does not fit the Kubernetes version. Returns the error text that follows the file name. */
+/**
+ * Rejects an image tag that does not fit the Kubernetes version. The caller prefixes the returned error with the file
+ * name.
+ */
 export function patchImageProblem(patch: { target: string; content: string }, version: string): string | undefined {
     const container = containers[patch.target] ?? patch.target;
     return firstProblem(imagesIn(patch.content, container), (image) => {
@@ -28,7 +31,10 @@ export function patchImageProblem(patch: { target: string; content: string }, ve
     });
 }
 
-/** kubeadm's addon phase fails unless it can migrate the Corefile from the running tag to its own version. */
+/**
+ * Rejects a CoreDNS tag that is unknown to kubeadm or newer than kubeadm's default. kubeadm would fail to migrate the
+ * Corefile from such a version.
+ */
 function corednsProblem(tag: string, version: string): string | undefined {
     const own = Object.entries(kubernetesParts).find(([minor]) => version.startsWith(`${minor}.`))?.[1].corednsImage;
     return own === undefined ||

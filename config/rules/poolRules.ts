@@ -21,7 +21,8 @@ export function poolRules(config: ClusterConfig, platform: PlatformTraits): stri
     return [
         ...maxUnavailableProblems("workerMaxUnavailable", config.workerMaxUnavailable),
         ...Object.entries(config.workerPools).flatMap(([name, { autoscaling, cpus, memory, maxUnavailable }]) => [
-            // Autoscaling nodes are named by instance id alone, so the node name suffix does not apply.
+            // Leave room for the platform's node name suffix, except in autoscaling pools, whose nodes are named by
+            // instance id.
             ...nameProblems(name, nameLimit - (autoscaling === undefined ? platform.nodeNameSuffix : 0)),
             ...(platform.sizeKey === "workerPools" || (cpus === undefined && memory === undefined)
                 ? []
@@ -61,7 +62,10 @@ function maxUnavailableProblems(key: string, share: string): string[] {
         : [`${key}: "${share}" is neither a positive number of nodes nor a percentage; for example 2 or 25%`];
 }
 
-/** Validates `withoutNodes` and `replace`: names must be known and unique, and only workers can be removed. */
+/**
+ * Validates the `withoutNodes` and `replace` lists: names must be known and unique, and `withoutNodes` may list only
+ * workers.
+ */
 export function nodeListRules(config: ClusterConfig, platform: PlatformTraits): string[] {
     const inFront = platform.machinesInFront(config);
     const { controlPlanes } = nodeNames(config);
@@ -81,7 +85,10 @@ export function nodeListRules(config: ClusterConfig, platform: PlatformTraits): 
     ];
 }
 
-/** Reports unknown and duplicate names in a list of machines. `others` are the valid names that are not nodes. */
+/**
+ * Reports unknown and duplicate names in a list of machines. Valid names are the nodes plus `others`, such as the load
+ * balancer.
+ */
 function listProblems(config: ClusterConfig, key: "withoutNodes" | "replace", others: readonly string[]): string[] {
     const known = [...numberedNodes(config), ...others];
     const names = config[key];

@@ -68,8 +68,8 @@ function volumeProblems(pod: StaticPod, mounts: readonly HostPathMount[]): strin
 }
 
 /**
- * Checks that a path is absolute and has no ".." segment; Kubernetes rejects ".." in a hostPath. Returns the error text
- * that follows the path.
+ * Checks that a path is absolute and has no ".." segment; Kubernetes rejects ".." in a hostPath. The caller prefixes
+ * the returned error with the path.
  */
 function pathProblem(path: string): string | undefined {
     if (!path.startsWith("/")) {

@@ -19,7 +19,7 @@ const known = [...numbers, ...Object.keys(severalNumbers), ...texts];
  * interface name is written as a slash.
  */
 const form = /^(abi|crypto|debug|dev|fs|kernel|net|sunrpc|user|vm|xen)(\.[\w-]+(\/[\w-]+)*)+$/;
-/** A glob is allowed in the place of an interface name. */
+/** Matches a sysctl name with a wildcard in its network interface, such as net.ipv4.conf.lxc*.rp_filter. */
 const globForm = /^net\.\w+\.(conf|neigh)\.([\w*?-]|\[!?[\w-]+\])+(\/[\w*?-]+)*\.\w+$/;
 const interfacePrefix = /^(net\.ipv4\.(?:conf|neigh))\.[^.]+\./;
 
@@ -64,8 +64,8 @@ export function sysctlRules({ sysctls = {}, kubeProxyMode }: ClusterConfig): str
 }
 
 /**
- * Rejects a parameter name that is malformed or looks like a typo of a known one. Other unknown names pass, because
- * kernels differ; each node later rejects the parameters that its kernel lacks.
+ * Rejects a sysctl name that is malformed or looks like a typo. Whether the kernel has the parameter is checked later,
+ * on each node.
  */
 function nameProblem(name: string): string | undefined {
     if (isGlob(name) && !globForm.test(name)) {

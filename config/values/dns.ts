@@ -2,10 +2,10 @@ import { IPv4, IPv6, parse } from "ipaddr.js";
 import { isDnsSubdomain, repeated } from "../../base/names";
 import { host, type Json, mapOf, textList } from "./readers";
 
-/** The limit of CoreDNS's forward plugin. */
+/** The maximum number of upstream servers that CoreDNS's forward plugin accepts. */
 const serverLimit = 15;
 
-/** Splits a server of the forward plugin: `[dns://|tls://]address[:port]`. */
+/** Splits a DNS server, written as `[dns://|tls://]address[:port]`, into address and port. */
 export function serverParts(server: string): { address: string; port: number } {
     const rest = server.replace(/^(dns|tls):\/\//, "");
     const [, address = rest, port] = /^\[(.*:.*)\]:(\d+)$/.exec(rest) ?? /^([^:]*):(\d+)$/.exec(rest) ?? [];
@@ -32,7 +32,7 @@ export function dnsServers(value: Json): readonly string[] {
     return servers;
 }
 
-/** Parses DNS servers by domain. */
+/** Parses a map from each domain to its DNS servers. */
 export function dnsStubDomains(value: Json): Readonly<Record<string, readonly string[]>> {
     const entries = Object.entries(mapOf(dnsServers)(value)).map(([domain, servers]) => {
         // Unlike host names, DNS zones may have underscores, as in _msdcs.example.com.

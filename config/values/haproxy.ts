@@ -3,8 +3,8 @@ import { mapWith, type Reader, textMap } from "./readers";
 const places = ["global", "defaults", "frontend", "backend", "sections"] as const;
 
 /**
- * Extra lines for haproxy.cfg, by section. `frontend` and `backend` are the API server's sections; `sections` holds
- * complete additional sections.
+ * Extra lines for haproxy.cfg, by section. `frontend` and `backend` extend the sections that proxy the Kubernetes API.
+ * `sections` adds entirely new sections.
  */
 export type HaproxySettings = Readonly<Partial<Record<(typeof places)[number], string>>>;
 

@@ -29,7 +29,9 @@ const kinds = {
 /** The value type of a component's flag or configuration field. */
 export type Kind = keyof typeof kinds;
 
-/** Validates a value's type. Returns the error text that follows its name, with the value as it was `typed`. */
+/**
+ * Returns an error message if a value has the wrong type. The message quotes `typed`, the value as the user wrote it.
+ */
 export function typeProblem(kind: Kind, value: Json, typed = value): string | undefined {
     return kinds[kind].fits(value) ? undefined : `: ${quoted(typed)} ${kinds[kind].unlike}`;
 }
@@ -39,7 +41,9 @@ export function isNumeric(kind: Kind | undefined): boolean {
     return kind === "wholeNumber" || kind === "int32" || kind === "unsigned" || kind === "number";
 }
 
-/** Parses a flag value as its component would. If it does not parse, the result does not fit the type. */
+/**
+ * Converts a flag's text to the given type, using Go's syntax. Invalid text yields a value that `typeProblem` rejects.
+ */
 export function parseFlag(kind: Kind, text: string): Json {
     if (isNumeric(kind)) {
         return kind === "number" ? goFloat(text) : goInteger(text);
@@ -63,7 +67,10 @@ function isTrueOrFalse(value: Json): boolean {
     return typeof value === "boolean";
 }
 
-/** Converts a field's value to its type if only quotes are missing or superfluous. Other values are returned as is. */
+/**
+ * Fixes YAML quoting mistakes: "50" becomes 50 for a numeric field, and 50 becomes "50" for a string field. Other
+ * values are returned unchanged.
+ */
 export function coerce(kind: Kind | undefined, value: Json): Json {
     if (isMap(value) && (kind === "textMap" || kind === "gateMap")) {
         const convert = (each: Json): Json => {

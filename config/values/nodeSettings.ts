@@ -11,17 +11,17 @@ import {
     taintList,
 } from "./readers";
 
-/** An entry of `nodes`. */
+/** The settings of one node under the config key `nodes`. */
 export interface NodeSettings {
     /** The node's name in Kubernetes. @default the machine's name */
     readonly name?: string;
     readonly labels?: Labels;
-    /** "key=value:Effect" or "key:Effect". */
+    /** Taints, as "key=value:Effect" or "key:Effect". */
     readonly taints?: readonly string[];
     readonly kubeletExtraArgs?: ExtraArgs;
 }
 
-/** Parses `nodes`. */
+/** Parses the config key `nodes`, which maps machine names to their settings. */
 export const nodeSettingsMap: Reader<Readonly<Record<string, NodeSettings>>> = mapOf((value) => {
     const fields = ["name", "labels", "taints", "kubeletExtraArgs"];
     const { name, labels, taints, kubeletExtraArgs: flags } = mapWith("a node has", fields, value);

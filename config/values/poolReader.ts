@@ -20,14 +20,14 @@ export interface Autoscaling {
     readonly max: number;
 }
 
-/** An entry of `workerPools`. */
+/** The settings of one pool under the config key `workerPools`. */
 export interface WorkerPool {
     readonly count: number;
     /** Size limits of an AWS Auto Scaling group, used instead of `count`. @default none */
     readonly autoscaling?: Autoscaling;
-    /** @default none */
+    /** Node labels. @default none */
     readonly labels: Labels;
-    /** @default none */
+    /** Node taints, as "key=value:Effect" or "key:Effect". @default none */
     readonly taints: readonly string[];
     /** KubeletConfiguration fields that override the cluster-wide ones. @default none */
     readonly kubelet: Readonly<Record<string, Json>>;

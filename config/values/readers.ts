@@ -4,7 +4,6 @@ export type Json = string | number | boolean | null | readonly Json[] | { readon
 /** A component's flags, named without leading dashes. A list repeats the flag. */
 export type ExtraArgs = Readonly<Record<string, string | readonly string[]>>;
 
-/** Labels of a node. */
 export type Labels = Readonly<Record<string, string>>;
 
 /** Parses a raw config value into a typed value, or throws an error that explains why it is invalid. */
@@ -15,7 +14,7 @@ export function text(value: Json): string {
     if (typeof value === "object") {
         throw new Error(`${show(value)} is not text`);
     }
-    // The Pulumi engine formats a value this way if YAML parsed it as a timestamp.
+    // Detect an unquoted date: YAML parses it as a timestamp, which Pulumi passes on in this format.
     if (/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\S* \+0000 UTC$/.test(String(value))) {
         throw new Error(`YAML parses the value as a timestamp, ${String(value)}; write it in quotes`);
     }
@@ -111,7 +110,10 @@ export const textMap = mapOf(text);
 /** Parses a map of labels. A null value becomes an empty string. */
 export const labelMap = mapOf((value) => (value === null ? "" : text(value)));
 
-/** Flags that hold comma-separated names. Components do not trim these names, so the spaces are removed here. */
+/**
+ * Flags whose value is a comma-separated list. Spaces are stripped from these values, because Kubernetes would treat
+ * them as part of a name.
+ */
 const nameListFlags = [
     "authorization-mode",
     "controllers",
@@ -197,14 +199,14 @@ class ValueErrors extends Error {
     }
 }
 
-/** The individual problems in an error thrown by a reader. */
+/** Lists the error messages in an exception thrown while parsing a config value. */
 export function problemsIn(error: unknown): readonly string[] {
     return error instanceof ValueErrors ? error.problems : [messageOf(error)];
 }
 
 /**
- * Parses a map that may have only the `known` keys. The error for any other key lists the known ones after the words in
- * `subject`, as in "a node has labels, taints".
+ * Parses a map, and rejects keys that are not in `known`. `subject` introduces the list of valid keys in the error, for
+ * example "the valid fields are".
  */
 export function mapWith(subject: string, known: readonly string[], value: Json): Readonly<Record<string, Json>> {
     const map = anyMap(value);
@@ -225,7 +227,7 @@ export function readItem<T>(key: string, item: Json, read: Reader<T>): T {
     }
 }
 
-/** The message of a caught value. */
+/** The message of a caught exception, which need not be an Error. */
 export function messageOf(error: unknown): string {
     return error instanceof Error ? error.message : String(error);
 }
@@ -251,7 +253,6 @@ function parsed(value: Json): Json {
     }
 }
 
-/** Whether a value is a list. */
 export function isList(value: Json): value is readonly Json[] {
     return Array.isArray(value);
 }

@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { host, type Json, mapOf, type Reader, text } from "./readers";
 
-/** PEM CA certificates, by the host of the registry or mirror whose certificate they signed. */
+/** Maps a registry or mirror host to the CA certificates (PEM) to trust for it. */
 export type RegistryCas = Readonly<Record<string, string>>;
 
 /**

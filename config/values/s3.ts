@@ -12,7 +12,7 @@ export interface S3Location {
 export interface S3Server {
     /** Scheme, host and port. @default AWS */
     readonly endpoint?: string;
-    /** The bucket's region. @default the cluster's region on AWS; `defaultRegion` with a custom endpoint */
+    /** The bucket's region. @default the cluster's AWS region, or us-east-1 if `endpoint` is set */
     readonly region?: string;
     /** PEM certificates of the endpoint's CA. @default the public CAs */
     readonly ca?: string;

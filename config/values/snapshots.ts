@@ -5,7 +5,7 @@ import { s3Endpoint, s3Region, type S3Server, s3Url } from "./s3";
 
 /** Settings for the scheduled snapshots on each etcd member. */
 export interface EtcdSnapshots extends S3Server {
-    /** "30m", "6h", or "never". @default 6h */
+    /** The interval between snapshots, such as "30m" or "6h", or "never". @default 6h */
     readonly every: string;
     /** How many snapshots each machine keeps, including those taken before a risky change. @default 28 */
     readonly keep: number;

@@ -20,13 +20,16 @@ export function hostKeyProblem(key: string, machine: string): string | undefined
 /** Parses a private key for ssh: converts line endings to LF and strips a byte order mark and leading blank lines. */
 export const privateKey: Reader<string> = (value) => text(value).replace(/^\s+/, "").replace(/\r\n?/g, "\n");
 
-/** Validates a local or directory user's name. Returns the error message, or undefined if valid. */
+/**
+ * Validates an SSH user name, including forms such as jane@example.com. Returns the error message, or undefined if
+ * valid.
+ */
 export function userProblem(user: string, port = 22): string | undefined {
-    // The name becomes part of ssh's ProxyCommand, so it must mean nothing to a shell.
+    // Allow no shell metacharacters, because the name becomes part of ssh's ProxyCommand.
     if (!/^\w[\w.@-]{0,255}$/.test(user)) {
         return `${quoted(user)} is not a valid user name; for example admin`;
     }
-    // Other ports are written as ssh:// URLs, which ssh splits at the first @.
+    // A port other than 22 requires the form ssh://user@host:port, in which the user name cannot contain @.
     return user.includes("@") && port !== 22 ? `"${user}" contains @, which is supported only with port 22` : undefined;
 }
 

@@ -18,7 +18,7 @@ export interface HostPathMount {
     readonly hostPath: string;
     readonly mountPath: string;
     readonly readOnly: boolean;
-    /** Directory, File and so on; empty for no check. @default empty */
+    /** The hostPath `type`, such as Directory or File. If empty, Kubernetes does not check the path. @default empty */
     readonly pathType: string;
 }
 

@@ -1,6 +1,9 @@
 import { mapOf, type Reader, word } from "./readers";
 
-/** Parses kernel parameters. As in sysctl.d, a name whose first separator is a slash has slashes and dots swapped. */
+/**
+ * Parses kernel parameters. As in sysctl.d, a name may be written with slashes: net/ipv4/ip_forward becomes
+ * net.ipv4.ip_forward.
+ */
 export const sysctls: Reader<Readonly<Record<string, string>>> = (value) =>
     Object.fromEntries(
         Object.entries(mapOf(word)(value)).map(([name, text]) => [

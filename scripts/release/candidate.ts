@@ -9,12 +9,12 @@ export interface Candidate {
     readonly version: string;
     /** Whether package.json keeps the package from being published on npm. */
     readonly isPrivate: boolean;
-    /** The version in each of the other files that repeat it, by path. */
+    /** The package version found in other files, such as package-lock.json, by path. */
     readonly otherVersions: Readonly<Record<string, string>>;
     readonly changelog: string;
     readonly today: string;
     readonly commit: string;
-    /** Paths that differ from the commit. */
+    /** Files with uncommitted changes. */
     readonly changed: readonly string[];
     /** The commit that this version's tag points to, if the tag exists. */
     readonly taggedCommit: string | undefined;
@@ -36,7 +36,7 @@ interface Manifest {
     readonly files: readonly string[];
 }
 
-/** Reads the candidate from the working directory, without contacting a remote. */
+/** Collects the version, changelog and git status of the commit to be released. Contacts no remote. */
 export function readCandidate(): Candidate {
     const [commit = ""] = git("rev-parse", "HEAD");
     const { name, version, private: isPrivate = false, main, types, files } = manifestOf("package.json");

@@ -3,10 +3,7 @@ import type { Candidate } from "./candidate";
 import { changelogProblems } from "./changelog";
 import { isVersion } from "./version";
 
-/**
- * Paths that must not be packed from the checkout: tests, docs, earlier builds, and files that may hold a stack's
- * secrets.
- */
+/** Paths that must stay out of the tarball: tests, docs, earlier builds, and files that may hold a stack's secrets. */
 const notForUsers = /^(test|docs|examples|dist)\/|(^|\/)(node_modules|\.state)\/|(^|\/)Pulumi\..+\.yaml$|\.test\.ts$/;
 const pathsShown = 5;
 
@@ -54,7 +51,7 @@ function contentProblems({ tracked, promised }: Candidate, packed: readonly stri
     );
     const missing = [...needed].filter((file) => !packed.includes(file));
     const needless = packed.filter((file) => notForUsers.test(file));
-    // npm also packs files that git ignores, so a clean working tree does not rule out untracked files.
+    // Look for untracked files in the tarball: npm can pack git-ignored files, which `git status` does not show.
     const untracked = packed.filter((file) => !tracked.includes(file) && !needless.includes(file));
     return [
         ...problemFor(missing, (paths) => `tarball: missing ${paths}; check "files" in package.json`),

@@ -11,7 +11,10 @@ export interface Tarball {
     readonly files: readonly { readonly path: string }[];
 }
 
-/** The bundle of each entry point. runInOnePiece.js reads this table from the tarball's package.json. */
+/**
+ * Maps each entry point to its prebuilt bundle. The table is written to the tarball's package.json, for
+ * runInOnePiece.js.
+ */
 const bundles = {
     "components/index.ts": "dist/library.js",
     "index.ts": "dist/program.js",
@@ -28,7 +31,7 @@ const loadCheck = `
         }
     }`;
 
-/** The files of a checkout that "files" in its package.json selects. */
+/** Lists the files that `npm pack` would include from a checkout. */
 export function sourceFiles(checkout: string): string[] {
     return npmPack(checkout, "--dry-run").files.map(({ path }) => path);
 }
@@ -58,9 +61,7 @@ function npmPack(folder: string, ...flags: readonly string[]): Tarball {
     return (JSON.parse(text) as [Tarball])[0];
 }
 
-/**
- * Installs a tarball as the only dependency of a new project in its folder, and loads it. Throws if either step fails.
- */
+/** Smoke-tests a tarball: installs it into an empty project in `folder`, then loads it. Throws if either step fails. */
 export function installAndLoad(folder: string, { filename }: Tarball, name: string): void {
     writeFileSync(join(folder, "package.json"), "{}");
     const flags = ["--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Sourced: names the stack of `npm run test:aws`, and finds AWS resources by that stack's tag, without using Pulumi's
-# state. Changes to the project's folder.
+# Shared by the scripts of `npm run test:aws`: the test stack's name, and functions that find its AWS resources by tag.
+# Sourcing this file changes to the project's folder.
 export PULUMI_STACK=awstest AWS_PAGER=""
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
 project=$PWD
@@ -19,17 +19,17 @@ pulumi_kubeadm() {
   cli/bin.js "$@"
 }
 
-# stack_data COMMAND ARGUMENT...: see stack.ts.
+# stack_data COMMAND ARGUMENT...: runs stack.ts, which parses the stack's YAML and JSON for these scripts.
 stack_data() {
   node --import tsx scripts/test-aws/stack.ts "$@"
 }
 
-# query_aws QUERY SERVICE COMMAND ARGUMENT...: prints one value per line.
+# query_aws QUERY SERVICE COMMAND ARGUMENT...: runs the AWS CLI with a JMESPath query, and prints one value per line.
 query_aws() {
   aws "${@:2}" --query "$1" --output text | xargs --no-run-if-empty --max-args 1
 }
 
-# instances [FILTER]
+# instances [FILTER]: prints the ids of the test stack's EC2 instances.
 # shellcheck disable=SC2120 # checks.sh passes a filter.
 instances() {
   query_aws "Reservations[].Instances[] | [?State.Name!='terminated'].InstanceId" ec2 describe-instances --filters "$tagged" "$@"
@@ -78,13 +78,13 @@ leftovers() {
     of_iam instance-profile InstanceProfile
 }
 
-# terminate INSTANCE...
+# terminate INSTANCE...: terminates these EC2 instances and waits until they are gone.
 terminate() {
   aws ec2 terminate-instances --instance-ids "$@" >/dev/null && aws ec2 wait instance-terminated --instance-ids "$@"
 }
 
-# remove_unrecorded IS_STOPPED: deletes unattached volumes, and instances that are missing from the Pulumi state because
-# Pulumi was killed. Other instances are kept, since another attempt to destroy the stack may need them.
+# remove_unrecorded IS_STOPPED: deletes unattached volumes, and instances that the Pulumi state does not list. If
+# IS_STOPPED is true, the stack is already destroyed, so all its remaining instances are deleted.
 remove_unrecorded() {
   local ids=() id state=""
   [[ $1 == true ]] || state=$(pulumi_kubeadm pulumi stack export) || return

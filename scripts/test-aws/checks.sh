@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sourced: the checks that `npm run test:aws` runs on the cluster.
+# The checks that `npm run test:aws` runs on the cluster.
 
 # shellcheck source=scripts/test-aws/account.sh
 source "$(dirname "${BASH_SOURCE[0]}")/account.sh"
@@ -17,7 +17,8 @@ from_outputs() {
   pulumi_kubeadm pulumi stack output --json | stack_data "$1"
 }
 
-# on_machine SSH_COMMAND COMMAND...: SSH_COMMAND is a command line of the output sshCommands.
+# on_machine SSH_COMMAND COMMAND...: runs COMMAND on a machine. SSH_COMMAND is that machine's entry in the stack output
+# `sshCommands`.
 on_machine() {
   local options="-F none -o IdentitiesOnly=yes -o BatchMode=yes -o StrictHostKeyChecking=yes -o LogLevel=ERROR"
   options+=" -o ConnectTimeout=5 -o ServerAliveInterval=5 -o ServerAliveCountMax=3"
@@ -55,8 +56,7 @@ SCRIPT
   done <<<"$machines"
 }
 
-# Stops one API server, and checks that the load balancer avoids it. This proves that the health checks work: if they
-# all failed, AWS would send connections to every control plane.
+# Tests the load balancer's health checks: stops one API server, and checks that no connection is sent to it.
 fails_over() {
   local name ssh status=0
   read -r name ssh < <(from_outputs control-planes)
@@ -123,7 +123,7 @@ nothing_is_public() {
     timeout 10 bash -c "exec 3<>/dev/tcp/$bastion/22" 2>/dev/null
 }
 
-# nodes_are COUNT: this many nodes are Ready, all with the configured version.
+# nodes_are COUNT: whether COUNT nodes are Ready and run the configured Kubernetes version.
 nodes_are() {
   local nodes
   nodes=$(cluster_kubectl get nodes --no-headers) || return

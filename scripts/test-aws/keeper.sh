@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Runs the phases of `npm run test:aws` while that command waits, then destroys everything and writes the report. It
-# runs in its own session, so it outlives the command and its terminal. With --clean, it only cleans up after an earlier
-# run.
+# The background process of `npm run test:aws`: runs the test, destroys everything, and writes the report. It keeps
+# running if the terminal is closed. With --clean, it only cleans up after an earlier run.
 set -o nounset -o pipefail
 # shellcheck source=scripts/test-aws/account.sh
 source "$(dirname "${BASH_SOURCE[0]}")/account.sh"
@@ -30,7 +29,7 @@ main() {
   echo "$status" >"$RUN/status"
 }
 
-# Runs phases.sh in its own process group. The group writes its id to the file `phases`, and locks it while running.
+# Runs phases.sh in its own process group. $RUN/phases holds the group's id, and stays locked while the group runs.
 run_phases() {
   set -o monitor
   { flock 7 && echo "$BASHPID" >&7 && exec scripts/test-aws/phases.sh; } 7>"$RUN/phases" 9>&- &
@@ -54,14 +53,14 @@ stop_phases() {
   rm "$RUN/phases"
 }
 
-# Destroys the cluster, and sets `left` to the resources that remain. Tries up to three times: an instance that Pulumi
-# does not know blocks the VPC's deletion, and is only removed after the first attempt.
+# Destroys the cluster, and sets `left` to the resources that remain. Tries up to three times, because a stray instance
+# can block the VPC's deletion. Stray instances are terminated between attempts.
 destroy() {
   local round is_stopped
   for round in 1 2 3; do
     ((round == 1)) || sleep 60
-    # Remove a dead Pulumi's lock. `destroy` does that itself only in the built-in backend, and only if the PID was not
-    # reused.
+    # Remove the stack lock that a killed Pulumi may have left. The first attempt on a local state file skips this,
+    # because `destroy` normally removes that lock itself.
     if ((round > 1)) || [[ ! -d $STATE/backend ]]; then pulumi_kubeadm pulumi cancel --yes &>/dev/null; fi
     is_stopped=true
     pulumi_kubeadm destroy || is_stopped=false

@@ -50,7 +50,7 @@ check() {
   must "$@" || failed=1
 }
 
-# check_healthy PHASE NODES
+# check_healthy PHASE NODES: checks that the cluster is healthy and has this many Ready nodes. PHASE labels the results.
 check_healthy() {
   check "$1: $2 nodes are Ready" soon nodes_are "$2"
   check "$1: npm run status finds it healthy" soon pulumi_kubeadm status

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Sourced: turns the log of `npm run test:aws` into a report that can be published.
+# Turns the log of `npm run test:aws` into a report that can be published.
 
-# report LEFTOVERS
+# report LEFTOVERS: builds the report. LEFTOVERS lists the AWS resources that could not be deleted.
 report() {
   {
     printf '# npm run test:aws\n\n%s, %s, commit %s, Node %s\n\n' "$(date --utc +%F)" "$AWS_REGION" \

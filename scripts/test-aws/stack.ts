@@ -9,7 +9,10 @@ interface Outputs {
 }
 
 const commands: Readonly<Record<string, (args: readonly string[]) => readonly string[]>> = {
-    /** The staging stack's file, for this network and region, with the add-ons and without deletion protection. */
+    /**
+     * Builds the test's stack file from Pulumi.staging.yaml: sets the allowed CIDR and the region, enables the addons,
+     * and turns deletion protection off.
+     */
     "stack-file": ([cidr = "", region = ""]) => {
         const file = parseDocument(readFileSync("Pulumi.staging.yaml", "utf8").replaceAll("eu-central-1", region));
         const list = (...items: string[]): unknown => file.createNode(items, { flow: true });

@@ -34,8 +34,8 @@ export const backupCommand: CommandDefinition = {
 };
 
 /**
- * Stops option parsing at the word `kubectl`, so that the remaining arguments go to kubectl. Commander's own
- * passThroughOptions would stop earlier, at SNAPSHOT, and ignore a `--stack` after it.
+ * Stops option parsing at the word `kubectl`, so that the remaining arguments go to kubectl. Commander's
+ * passThroughOptions cannot do this: it stops at the first positional argument.
  */
 function passThroughAfterKubectl(command: Command): void {
     const parse = command.parseOptions.bind(command);

@@ -88,7 +88,7 @@ wait_until() {
   done
 }
 
-# give_up REASON LOG
+# give_up REASON LOG: reports that the test restore failed, and exits.
 give_up() {
   echo "NOT PROVED: $1" >&2
   tail -n 5 "$2" | cut -c1-300 >&2

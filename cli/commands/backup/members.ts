@@ -57,7 +57,7 @@ function quoted(word: string): string {
     return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }
 
-/** Drops everything up to and including the marker's line. */
+/** Skips login banners in SSH output, by dropping everything up to and including the line that contains `marker`. */
 export async function* afterMarker(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     const line = `\n${marker}\n`;
     let head: Buffer | undefined = Buffer.alloc(0);

@@ -55,7 +55,7 @@ async function byLatestRevision(members: readonly Member[]): Promise<Member[]> {
         .map(({ member }) => member);
 }
 
-/** Has the machine upload its snapshot to the cluster's bucket. Returns whether that succeeded. */
+/** Uploads a snapshot from an etcd member's machine to the cluster's S3 bucket. Returns whether that succeeded. */
 export async function uploadSnapshot({ member, path }: RemoteSnapshot): Promise<boolean> {
     const output = await askMember(member, [uploadScript, path]);
     process.stderr.write(output ?? "");

@@ -42,7 +42,8 @@ export function checksIn(machine: string, json: string): Check[] {
 }
 
 /**
- * Formats the totals of each machine and each failed check with its reason. Also counts the failures without a reason.
+ * Formats the CIS results: totals for each machine, then the failed checks. `unexplained` counts the failures that are
+ * not known deviations.
  */
 export function reportOf(checks: readonly Check[], isHardened: boolean): { text: string; unexplained: number } {
     const counts = [...new Set(checks.map(({ machine }) => machine))].map((name) => {

@@ -3,7 +3,7 @@
 : "${ARCHIVE:?}" "${BENCHMARK:?}" "${TARGETS:?}"
 
 main() {
-  # Not in /tmp, which may be mounted noexec.
+  # Unpack next to the archive, because /tmp may be mounted noexec.
   folder=$(mktemp --directory "$ARCHIVE.XXXXXX")
   trap 'rm --recursive --force "$folder" "$ARCHIVE"' EXIT
   cd "$folder" || exit

@@ -87,10 +87,7 @@ function chosen(all: readonly Result[], only = ""): Result[] {
     return specs;
 }
 
-/**
- * A signal that aborts on Ctrl-C, while this process keeps running. Ginkgo receives the Ctrl-C too, and needs time to
- * clean up the running specs and report the finished ones.
- */
+/** Turns Ctrl-C into an AbortSignal instead of exiting, so that Ginkgo has time to clean up and report its results. */
 function interruption(): AbortSignal {
     const controller = new AbortController();
     process.on("SIGINT", () => {

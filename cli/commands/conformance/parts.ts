@@ -4,9 +4,7 @@ import { junitOf } from "./report";
 import { partsLeft, type Result } from "./specs";
 
 export interface PartsArgs {
-    /**
-     * The folder with the results of earlier runs. New results are saved there after each batch of specs (a "part").
-     */
+    /** The folder in which results are saved after each batch of specs, so that a later run can resume. */
     readonly folder: string;
     readonly specs: readonly Result[];
     readonly run: (part: readonly Result[], title: string) => Promise<Result[]>;

@@ -1,4 +1,4 @@
-/** A run of one spec of the suite. */
+/** The result of one conformance test (a Ginkgo spec). */
 export interface Result {
     readonly name: string;
     /** Whether the spec must run alone. */
@@ -19,8 +19,8 @@ interface SpecReport {
 }
 
 /**
- * The maximum number of specs in one batch (a "part"). Results are saved after each batch. Smaller batches would lose
- * less when a run is killed, but each batch waits minutes for its slowest spec.
+ * The maximum number of specs in one batch. Results are saved after each batch. Batches are large because each one
+ * waits minutes for its slowest spec.
  */
 const specsInPart = { parallel: 200, serial: 10 };
 
@@ -42,7 +42,7 @@ export function resultsIn(json: string): Result[] {
         });
 }
 
-/** The last result of each spec that has one. */
+/** The most recent result of each spec, by name. */
 export function latestOf(results: readonly Result[]): ReadonlyMap<string, Result> {
     return new Map(results.map((result) => [result.name, result]));
 }

@@ -13,9 +13,8 @@ import type { SuiteArgs } from "./suite";
 const onNode = "127.0.0.1:15000";
 
 /**
- * Serves the substitute test images of an offline build from a registry on this computer, until `signal` aborts. A
- * registry is needed because some specs always pull their image. Returns the environment variables that point the suite
- * at that registry.
+ * Serves locally built test images to the nodes from a temporary registry, until `signal` aborts. Preloading them is
+ * not enough, because some specs always pull. Returns the environment variables that point the suite at the registry.
  */
 export async function serveStandIns(
     { programs, folder }: Pick<SuiteArgs, "programs" | "folder">,
@@ -36,8 +35,8 @@ export async function serveStandIns(
 }
 
 /**
- * Forwards a port on the node to the registry, over SSH. The session runs `cat`, which echoes a line once the
- * forwarding is ready, and exits when this process dies, even by SIGKILL.
+ * Opens a reverse SSH tunnel from a node to the registry on this computer. The remote command is `cat`: its echo shows
+ * that the tunnel is ready, and it exits as soon as this process dies.
  */
 function forward(node: DescribedMachine, port: number, signal: AbortSignal): Promise<unknown> {
     const flags = [

@@ -25,8 +25,8 @@ export function savedStateFile({ folder }: Stack): string {
 }
 
 /**
- * Whether to archive the stack's files before removing them. Only a disposable cluster needs no archive: one on
- * platform `local`, with no encrypted config values, no saved Pulumi state, and no backups of an unknown cluster.
+ * Whether to archive the stack's files before deleting them. A local test cluster needs no archive, unless it has
+ * encrypted config values, a saved Pulumi state, or backups from an earlier cluster.
  */
 export function needsArchive(stack: Stack, { platform, encryptedKeys, resources }: StackSummary): boolean {
     const hasOrphanedBackups = resources === 0 && existsSync(join(stack.folder, "backups"));
@@ -34,8 +34,8 @@ export function needsArchive(stack: Stack, { platform, encryptedKeys, resources 
 }
 
 /**
- * Saves the exported Pulumi state as state.json. An older export, or the export of a half-destroyed stack, is kept
- * under a timestamped name.
+ * Saves the exported Pulumi state as state.json, and keeps any previous file under a timestamped name. The state of a
+ * half-destroyed stack never replaces state.json; it gets a timestamped name itself.
  */
 export function saveState(stack: Stack, exported: string): void {
     const current = parseState(exported);
@@ -88,8 +88,8 @@ export function archiveFiles(stack: Stack, wasDestroyed: boolean): void {
 }
 
 /**
- * Removes `.state/STACK`. If the destroyed stack used another Pulumi backend, the file backend in this folder and its
- * passphrase are kept, because they may belong to another cluster.
+ * Removes `.state/STACK`. If the destroyed stack was stored in another Pulumi backend, keeps `backend/` and
+ * `passphrase`, which may belong to a different cluster.
  */
 export function removeFiles(stack: Stack): void {
     const kept = usesBuiltInBackend(stack) ? [] : ["backend", "passphrase"];

@@ -55,14 +55,14 @@ export async function destroy(stack: Stack, options: DestroyOptions): Promise<nu
 }
 
 /**
- * Summarizes the stack to destroy; undefined if it does not exist. The user's backend is queried even if this checkout
- * has no files for the stack. Throws if the stack has protected resources.
+ * Summarizes the stack to destroy; undefined if the Pulumi backend does not have it. Throws if the stack has protected
+ * resources.
  */
 async function findStack(stack: Stack, options: DestroyOptions): Promise<StackSummary | undefined> {
     if (!existsSync(stack.folder) && usesBuiltInBackend(stack)) {
         return undefined;
     }
-    // If state.json exists, the Pulumi state is not lost: an interrupted destroy may already have removed the stack.
+    // A missing stack is an error, unless an interrupted destroy removed it. Such a destroy leaves state.json behind.
     if (!existsSync(savedStateFile(stack))) {
         refuseMissingState(stack);
     }

@@ -18,7 +18,7 @@ export interface FieldNote {
 export interface Conversion {
     /** Configuration keys without the project prefix. */
     readonly config: Settings;
-    /** Fields that were left out without changing the resulting cluster. */
+    /** Fields that need no config key, because the cluster would be the same without them. */
     readonly unneeded: readonly FieldNote[];
     /** Fields that were converted to a key with a slightly different meaning. */
     readonly notes: readonly FieldNote[];
@@ -33,7 +33,7 @@ export interface Conversion {
 type FieldOutcome = Exclude<Outcome, { fields: unknown }> & { readonly field: string };
 type Assignment = Extract<FieldOutcome, { to: unknown }>;
 
-/** Converts kubeadm's documents into configuration keys, and accounts for every field that is set. */
+/** Converts kubeadm's documents into config keys, and reports each field that was not converted. */
 export function convert(documents: readonly SourceDocument[]): Conversion {
     const outcomes = documents.flatMap(outcomesOf).map(resolveOverlap);
     const assignments = outcomes.filter((each) => "to" in each);
@@ -63,8 +63,8 @@ function mapFields(fields: SourceDocument["fields"], mappings: Mappings, prefix:
     return Object.entries(fields).flatMap(([name, value]) => {
         const field = `${prefix}${name}`;
         const isListed = Object.hasOwn(mappings, field);
-        // kubeadm treats an empty value as unset. Pass-through fields keep theirs: `resolvConf: ""` matters to the
-        // kubelet.
+        // Skip empty kubeadm fields, which mean "unset". Keep empty values that are passed on to a component, such as
+        // the kubelet's `resolvConf: ""`.
         if (value === null || (isListed && (value === "" || isDeepStrictEqual(value, {})))) {
             return [];
         }
@@ -81,7 +81,10 @@ function unmapped(value: Json): Outcome {
     return isMap(value) ? { fields: value } : { skipped: "is not a field of kubeadm v1beta3 or v1beta4" };
 }
 
-/** Handles fields that set the same key. Lists of SANs are joined; otherwise the first value stays. */
+/**
+ * Resolves conflicts between kubeadm fields that map to the same config key. SAN lists are merged; for other keys, the
+ * first value wins.
+ */
 function resolveOverlap(outcome: FieldOutcome, _: number, all: readonly FieldOutcome[]): FieldOutcome {
     if (!("to" in outcome)) {
         return outcome;

@@ -9,13 +9,16 @@ export type Outcome =
     | { readonly to: readonly string[]; readonly value: Json; readonly note?: string }
     | { readonly unneeded: string }
     | { readonly skipped: string }
-    /** The field is a map, whose entries have mappings of their own. */
+    /** A nested map, whose entries are converted one by one. */
     | { readonly fields: Readonly<Record<string, Json>> };
 
 /** Converts one kubeadm field. Throws if its value has the wrong form. */
 type Mapping = (value: Json, name: string) => Outcome;
 
-/** Mappings by dotted field path. A last segment `*` matches the fields that are not listed. */
+/**
+ * How to convert each kubeadm field, by its dotted path. A path such as `featureGates.*` covers all subfields that have
+ * no entry of their own.
+ */
 export type Mappings = Readonly<Record<string, Mapping>>;
 
 /** Maps a kubeadm field to the stack config key at `path`, in which `*` stands for the field's name. */
@@ -27,7 +30,10 @@ function to(path: string, read: (value: Json) => Json = (value) => value, note?:
     });
 }
 
-/** Maps a field that this project always sets to `fixed`. `spellings` are other ways to write that value. */
+/**
+ * Handles a kubeadm field that pulumi-kubeadm always sets to `fixed`. Any other value is reported as not converted,
+ * unless it is an equivalent listed in `spellings`.
+ */
 function always(fixed: string | number | boolean, ...spellings: readonly string[]): Mapping {
     return (value) =>
         [String(fixed), ...spellings].includes(text(value).replace(/\/$/, ""))
@@ -104,7 +110,10 @@ const cluster: Mappings = {
     "featureGates.*": skipped("kubeadm's own feature gates cannot be set"),
 };
 
-/** The mappings of an InitConfiguration or a JoinConfiguration, which describes the node `node`. */
+/**
+ * How to convert the fields of an InitConfiguration or JoinConfiguration. Node-specific settings go to the machine
+ * named `node`.
+ */
 function registration(role: "controlPlane" | "worker", node: string): Mappings {
     const forRole = `now applies to all ${role === "worker" ? "nodes of the pool worker" : "control planes"}`;
     return {
@@ -164,7 +173,7 @@ const kubeProxy: Mappings = {
     "*": to("kubeProxy.*"),
 };
 
-/** The mappings for a document; undefined if its kind has no counterpart in a stack. */
+/** How to convert the fields of a kubeadm document; undefined if its kind cannot be imported. */
 export function mappingsOf({ kind, fields }: SourceDocument): Mappings | undefined {
     switch (kind) {
         case "ClusterConfiguration":

@@ -3,9 +3,8 @@ import { mayLackImage, registryAt } from "../../../components/mirror/registry";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 
 /**
- * Yields each image that is not found in any of its registry mirrors. To avoid locking an account with a wrong
- * password, images are checked one at a time, and a mirror that returns an error is not queried again. The check at the
- * end of the `mirror` command reports that error.
+ * Yields each image that is missing from all of its registry mirrors. A mirror that returns an error is not queried
+ * again, since repeated failed logins could lock the account. The command's final check reports that error.
  */
 export async function* imagesToPush(config: ClusterConfig): AsyncGenerator<NeededImage> {
     const failed = new Set<string>();

@@ -1,4 +1,7 @@
-/** The reason to refuse these pulumi arguments, if any. `stackName` is undefined in a user's own Pulumi project. */
+/**
+ * An error message if these `pulumi` arguments are not allowed. `stackName` is undefined if the project is a user's own
+ * Pulumi program.
+ */
 export function refusalOf(args: readonly string[], stackName: string | undefined): string | undefined {
     const own = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
     // The CLI appends its own --stack flag, which would silently override one given here.

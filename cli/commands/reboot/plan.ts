@@ -47,7 +47,7 @@ export function obstacles(described: Described, seen: Observation): string[] {
     ];
 }
 
-/** The etcd problems that forbid taking a member down now. Unlike `obstacles`, this ignores drained nodes. */
+/** The etcd health problems that make it unsafe to take a member down now. */
 export function etcdObstacles(described: Described, seen: Observation): string[] {
     const silent = described.etcdMembers.filter((name) => reportOf(seen, name) === undefined);
     return [...silent.map((name) => `${name}: does not respond over SSH`), ...problemsIn(["etcd"], described, seen)];

@@ -41,7 +41,7 @@ export function backendRows({ machines }: Described, seen: Observation): Backend
         );
 }
 
-/** A certificate on a machine, or the one in the stack's kubeconfig. For the latter, `machine` is "cluster". */
+/** A row of the certificate table. The kubeconfig's certificate is on no machine, so its `machine` is "cluster". */
 export interface CertificateRow {
     readonly machine: string;
     readonly file: string;
@@ -88,7 +88,7 @@ export function snapshotRows({ etcdMembers }: Described, seen: Observation, heal
     });
 }
 
-/** The drift of the files that the stack manages on one machine. */
+/** A row of the drift table: which files on a machine have changed since `pulumi up` wrote them. */
 export interface DriftRow {
     readonly machine: string;
     readonly health: Health;

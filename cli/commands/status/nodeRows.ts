@@ -17,9 +17,7 @@ export interface NodeRow {
     readonly state: "Ready" | "NotReady" | "missing" | "unknown";
     /** False if the node is cordoned. */
     readonly isSchedulable: boolean;
-    /**
-     * The configured Kubernetes version; empty if there is none. The fields below are the versions that are running.
-     */
+    /** The Kubernetes version that the node should run; empty if none is configured for it. */
     readonly described: string;
     readonly kubelet: string;
     readonly controlPlane: readonly string[];

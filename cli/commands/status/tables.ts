@@ -6,7 +6,7 @@ import type { Status } from "./status";
 /** A section of the status as text in rows and columns. */
 export interface Table {
     readonly title: string;
-    /** Headings of the columns; the first names a machine. */
+    /** The column headings. The first column holds the machine's name. */
     readonly columns: readonly string[];
     readonly rows: readonly { readonly health: Health; readonly cells: readonly string[] }[];
 }

@@ -9,9 +9,8 @@ import type { Stack } from "../../stack/stack";
 import type { StackSummary } from "../../stack/summary";
 
 /**
- * Warns before creating a stack that seems to have existed before, judging by a kubeconfig or encrypted config values.
- * This is not an error: the same leftovers remain after a destroy on another computer, and a CI pipeline must then be
- * able to recreate the cluster.
+ * Warns before creating a stack whose Pulumi state may have been lost: a kubeconfig or encrypted config values already
+ * exist. It is only a warning, because the cluster may have been destroyed from another computer.
  */
 export async function confirmNewStack(stack: Stack, asks: boolean): Promise<void> {
     const sign = signOfLostState(stack);

@@ -46,7 +46,7 @@ export async function up(stack: Stack, options: UpOptions, args: readonly string
     if (isFirstRun) {
         say("All software is installed. Pulumi now creates the cluster, which takes about 2 min:");
     }
-    // A policy violation would stop an update halfway, so a preview has to find it first.
+    // With policies enabled, run a preview first. Otherwise a violation would stop `pulumi up` halfway.
     const preview = reviewed === undefined && hasPolicies(stack) ? [] : ["--skip-preview"];
     const policies = await policyFlags(stack, flags);
     await runPulumi(stack, [

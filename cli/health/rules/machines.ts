@@ -26,8 +26,8 @@ const loss: Readonly<Record<DescribedMachine["role"], string>> = {
 };
 
 /**
- * Whether a machine looks reinstalled: it has no certificates, no saved checksums, and no file that names its cluster.
- * If only that file is missing, the machine still has its data.
+ * Whether a machine's OS appears to have been reinstalled: its certificates, its saved checksums and its cluster
+ * ownership file are all missing.
  */
 function isBlank(seen: Observation, name: string): boolean {
     const report = reportOf(seen, name);

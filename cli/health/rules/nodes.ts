@@ -26,8 +26,8 @@ export const nodeRule: Rule = (described, seen) => {
 };
 
 /**
- * Reports an API server that does not respond. If no machine responds either, the severity is "unknown" instead of
- * "wrong", because this computer may be offline.
+ * Reports an API server that does not respond. If no machine responds either, this computer may be offline, so the
+ * severity is only "unknown".
  */
 function apiFindings({ endpoint }: Described, { api, isCutOff, machines }: Observation): Finding[] {
     if (!("problem" in api)) {

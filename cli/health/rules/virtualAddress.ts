@@ -9,7 +9,7 @@ export const virtualAddressRule: Rule = ({ machines }, seen) => {
         return has === undefined ? [] : [{ name, has }];
     });
     const holders = sharing.filter(({ has }) => has).map(({ name }) => name);
-    // A machine that sent no report may hold the address.
+    // Report a missing virtual IP only if all machines answered, since an unreachable machine might hold it.
     const isComplete = machines.every(({ name }) => reportOf(seen, name) !== undefined);
     if (holders.length > 1) {
         return [wrong(`${holders.join(" and ")} have the virtual address at the same time`)];

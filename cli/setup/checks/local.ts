@@ -26,14 +26,17 @@ export async function localFindings(
             routes: routes(),
             addresses: addresses(),
         }).filter(
-            // For a running cluster, keep only problems. The notes were shown when it was created.
+            // If the cluster is already running, report only errors. Advisory notes were shown when it was created.
             ({ isProblem }) => isProblem || own.length === 0,
         ),
         ...(own.length > 0 ? diskFindings(folders.slice(0, 1)) : roomFindings(config, { ...size(), folders })),
     ];
 }
 
-/** Reports containers of this cluster whose Pulumi state is elsewhere. `pulumi up` from here would replace them. */
+/**
+ * Reports that the cluster's containers exist, but this folder has no Pulumi state for them. `pulumi up` would replace
+ * them.
+ */
 function unrecordedMachines(cluster: string, own: readonly Container[]): Finding {
     const text =
         `the cluster ${cluster} runs on this computer (${own.length} containers), but its Pulumi state is not in this folder; ` +

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Helpers for the etcd systemd service on this machine.
 
-# Holds the ID of the member that the data directory belongs to.
+# The file that stores the ID of the etcd member that owns the data directory.
 readonly member_record=/var/lib/pulumi-kubeadm/etcd-member
-# Holds the Kubernetes version for which the member was last reconciled.
+# The file that stores the cluster's Kubernetes version at the time of this member's last update.
 readonly version_record=/var/lib/pulumi-kubeadm/kubernetes-version
 # Holds the initial cluster settings, which etcd reads only on its first start.
 readonly first_start=/etc/etcd/first-start.env

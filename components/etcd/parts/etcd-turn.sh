@@ -7,8 +7,7 @@ readonly turn_key=pulumi-kubeadm/turn
 # The lock expires after this time, in case its holder was killed. The time allows for a restart and a rollback.
 readonly turn_seconds=420
 
-# Takes the lock if etcd keeps its quorum without this member. Otherwise leaves the lock free, so other members can
-# proceed.
+# Takes the lock that allows an etcd member to restart or leave, but only if etcd keeps its quorum without this member.
 lock_if_quorum_survives() {
   local declared
   declared=$(etcdctl get "$size_key" --print-value-only) || return 1

@@ -4,7 +4,7 @@
 : "${TO:?}" "${FOLDER_PATH:?}" "${KEY:?}" "${reported:?}"
 
 readonly snapshots=/var/lib/pulumi-kubeadm/etcd-snapshots
-# Holds one file for each uploaded snapshot, with its destination.
+# Tracks finished uploads: one marker file per snapshot, which contains the S3 destination.
 readonly notes=/var/lib/pulumi-kubeadm/etcd-upload
 readonly destination=$ENDPOINT$FOLDER_PATH
 

@@ -23,7 +23,7 @@ export interface SnapshotUploadsArgs {
     readonly destination: Destination;
     /** The key that encrypts the snapshots. Secret. */
     readonly key: pulumi.Output<string>;
-    /** The resources that enable the machines to take snapshots and write to the bucket. */
+    /** The Pulumi resources to wait for: those that install the snapshot command and grant access to the bucket. */
     readonly dependsOn: readonly pulumi.Resource[];
 }
 

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Waits for a booting machine's sshd, user and sudo, before the main function of over-ssh.sh runs with `create`.
-# MAY_BE_BOOTING is true if this `pulumi up` may have created the machine.
+# Waits until SSH and sudo work on a new machine, before over-ssh.sh runs a script there. MAY_BE_BOOTING is true if this
+# `pulumi up` may have just created the machine.
 : "${MAY_BE_BOOTING:?}"
 
-# The time limit for sshd to answer, and then again for the login to work.
+# The timeout of each of two waits: for sshd to answer, and for the login to succeed.
 readonly boot_seconds=300
 
 # sshd may start before cloud-init has installed the host key and the user, so a rejected login is retried if the
@@ -36,8 +36,8 @@ await_login() {
       "check the machine's console and its entry under the \"hosts\" key, then run \`pulumi up\` again"
 }
 
-# Tests the login and sudo. Call this function only inside $(...), because it clears the ERR trap, which bash 3.2 would
-# otherwise run in the subshell.
+# Tests the SSH login and sudo. It clears the ERR trap, which bash 3.2 would fire even for a handled failure. So call it
+# only in a subshell, as $(...).
 try_login() {
   trap - ERR
   on_machine "sudo --non-interactive timeout 10 true" 3</dev/null 2>&1

@@ -36,8 +36,8 @@ disable_schedule() {
   remove_timer "$snapshot_unit"
 }
 
-# snapshot_before CHANGE CHECK...: takes a snapshot before a change. If the CHECK command finds the etcd member
-# unhealthy, no snapshot is taken: the data is not worth keeping, and the change may be what repairs the member.
+# snapshot_before CHANGE CHECK...: takes an etcd snapshot before a risky change. Skipped if the health check command
+# CHECK fails, so that an unhealthy member can still be repaired.
 snapshot_before() {
   if ! "${@:2}" >/dev/null 2>&1; then
     echo "$NODE: the etcd member is not healthy; skipping the snapshot"

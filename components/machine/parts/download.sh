@@ -5,7 +5,8 @@
 
 fetched=/var/cache/pulumi-kubeadm
 
-# download NAME: prints the path from NAME's entry in DOWNLOADS ("name architecture path sha256 checksums").
+# download NAME: looks up NAME in DOWNLOADS and prints its URL path for this machine's architecture. It downloads
+# nothing.
 download() {
   printf '%s\n' "${DOWNLOADS[@]}" | awk -v name="$1" -v machine="$(architecture)" '$1 == name && $2 == machine {print $3}'
 }
@@ -81,8 +82,8 @@ claim() {
   done
 }
 
-# place NAME FILE: installs the download NAME as the executable FILE. If the mirror is a permanent local folder
-# (MIRROR_STAYS), FILE is a symlink into it; otherwise it is a copy.
+# place NAME FILE: downloads the binary NAME and installs it as FILE. If the mirror is a permanent local folder, FILE is
+# only a symlink into that folder.
 place() {
   local file
   file=$(get "$1")

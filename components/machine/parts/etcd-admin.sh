@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# TLS client files for external etcd on the admin machine, kept as unlinked files in memory.
+# Provides etcdctl's TLS client files on the machine that runs kubectl, without writing them to disk.
 : "${ETCD_CA:?}" "${ETCD_CERTIFICATE:?}" "${ETCD_KEY:?}"
 
 # Opens the CA, certificate and key as unlinked files. They cannot be pipes, because etcdctl rereads them for each

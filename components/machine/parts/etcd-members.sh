@@ -31,8 +31,8 @@ quorum_survives_removal() {
   all_others_vote "$1" || is_down_while_majority_is_healthy
 }
 
-# Whether this member is down and a majority of the other voters is healthy, so that removing it is safe. This check
-# lets two failed members out of five be removed; otherwise each would wait for the other to become healthy.
+# Whether this etcd member is down while a majority of the other voters is healthy. Removing it is then safe, even if a
+# second member is down too.
 is_down_while_majority_is_healthy() {
   local others healthy
   ! are_healthy "https://$ADDRESS:2379" >/dev/null 2>&1 || return 1
@@ -41,8 +41,8 @@ is_down_while_majority_is_healthy() {
   ((2 * healthy > $(wc -l <<<"$others")))
 }
 
-# all_others_vote DECLARED: whether the member at $ADDRESS has at least one peer, all its peers are healthy voters, and
-# etcd has at least DECLARED members. Always true if that member is a learner, which has no vote.
+# all_others_vote DECLARED: whether etcd has at least DECLARED members, and all except the one at $ADDRESS are healthy
+# voters. False if there is no other member. True if the member at $ADDRESS is only a learner.
 all_others_vote() {
   local members is_learner endpoints
   members=$(etcdctl member list) || return 1

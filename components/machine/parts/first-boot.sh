@@ -10,8 +10,8 @@ wait_for_first_boot() {
   words=$(timeout 600 cloud-init status --wait --long 2>&1) || status=$?
   ((status == 0 || status == 2)) && return
   words="cloud-init ended with $status: ${words//$'\n'/ }"
-  # This file marks a machine that the user supplied (platform `hosts`). Such a machine first booted before the cluster
-  # existed, so its cloud-init errors are not fatal.
+  # Tolerate cloud-init errors on a machine that the user supplied, since they have nothing to do with this cluster.
+  # Only such machines have this file.
   if [[ -e /var/lib/pulumi-kubeadm/machine-of ]]; then
     echo "$NODE: goes on, though $words"
     return

@@ -11,9 +11,8 @@ export KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl
 # The exit code of `timeout` when the limit is reached.
 readonly timed_out=124
 
-# kubectl ARGUMENT...: retries for a minute on transient errors, such as a connection to an API server that is stopping,
-# or a "forbidden" from one that has not loaded RBAC yet. Reads stdin only for `--filename -`. If $limit_seconds is set,
-# a call that takes longer is killed and retried. Bypasses the machine's HTTP proxy, which is only for egress.
+# kubectl ARGUMENT...: runs kubectl without the HTTP proxy, and retries for a minute on errors from an API server that
+# is starting or stopping. $limit_seconds, if set, limits each attempt. Reads stdin only for `--filename -`.
 kubectl() {
   local input="" words status limit=$((SECONDS + 60))
   if [[ " $* " == *" --filename - "* ]]; then
@@ -37,9 +36,8 @@ apply_objects() {
   kubectl apply --server-side --field-manager pulumi-kubeadm --validate=false "$@" --filename - >/dev/null
 }
 
-# Waits until the API answers through the load balancer. The limit is long because a kubelet that cannot reach any API
-# server takes two minutes to start the local one. That happens on all control planes after certificates expire, for
-# example.
+# Waits until the API answers through the load balancer. The timeout is long because, when all API servers are down, a
+# kubelet takes two minutes to start its static pods.
 wait_for_api() {
   wait_for 300 "the API server behind the load balancer" kubectl get --raw /readyz ||
     fail "the API server does not answer through the load balancer: $LAST_SEEN" \

@@ -22,7 +22,7 @@ phase() {
   echo "$NODE: $phase_name" || true
 }
 
-# fail SEEN CAUSE REPAIR: prints a failure report and exits.
+# fail SEEN CAUSE REPAIR: prints what went wrong, the likely cause and how to fix it, then exits.
 fail() {
   trap - ERR
   report "$@"
@@ -85,7 +85,8 @@ put_file() {
   fail "$1 could not be written" "the disk is full, or cannot be written to" "free space on it, then run \`pulumi up\` again"
 }
 
-# Takes the lock for $NODE, so that its steps never overlap, even with a script left running by an interrupted update.
+# Takes a per-node lock, so that only one script runs for $NODE at a time. An interrupted `pulumi up` may have left one
+# running.
 one_at_a_time() {
   exec 9>"/run/pulumi-kubeadm-$NODE.lock"
   flock --nonblock 9 && return

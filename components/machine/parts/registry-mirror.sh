@@ -7,8 +7,8 @@ is_our_mirror() {
   [[ -e $1 && $(head --lines 1 "$1") == "$mirror_mark" ]]
 }
 
-# remove_mirrors_but REGISTRY...: removes the managed hosts.toml files of all other registries. Keeps unmanaged files,
-# such as a mirror's CA certificate.
+# remove_mirrors_but REGISTRY...: deletes the hosts.toml files that pulumi-kubeadm wrote, except for the listed
+# registries. The user's own files are kept.
 remove_mirrors_but() {
   local file folder
   for file in /etc/containerd/certs.d/*/hosts.toml; do

@@ -24,8 +24,8 @@ reconcile_certificates() {
   fi
 }
 
-# Reissues etcd's certificates if their extra SANs changed. etcd reads the files for each new connection, so it needs no
-# restart, but the files must never be missing. kubeadm therefore writes them to another folder first.
+# Reissues etcd's certificates if their extra SANs changed. They are generated in another folder and then moved into
+# place, because a running etcd rereads them for each new connection.
 reconcile_etcd_sans() {
   local name record=$state_folder/etcd-cert-sans folder=$state_folder/new-certificates kind=$'\nkind: ClusterConfiguration\n'
   [[ $(cat "$record" 2>/dev/null || true) != "${ETCD_CERT_SANS[*]}" ]] || return 0
@@ -42,8 +42,8 @@ reconcile_etcd_sans() {
   put_file "$record" 0600 "${ETCD_CERT_SANS[*]}"
 }
 
-# Whether the API server certificate has all configured SANs. A removed SAN is detected only if an earlier run saved its
-# SAN list in $names_record.
+# Whether the API server certificate has the configured SANs. To detect removed SANs, it also compares them with the
+# previous list in $names_record, if that file exists.
 sans_are_current() {
   local name
   [[ ! -e $names_record || $(<"$names_record") == "${CERT_SANS[*]}" ]] || return 1
@@ -52,8 +52,8 @@ sans_are_current() {
   done
 }
 
-# name_check NAME: prints the openssl option that checks this SAN. `-checkip` is only for IP addresses, because it
-# reports a match for any other name.
+# name_check NAME: prints the openssl option that checks this SAN. A DNS name must not be passed to `-checkip`, which
+# would always report a match.
 name_check() {
   if [[ $1 == *:* || $1 =~ ^[0-9.]+$ ]]; then
     echo -checkip
@@ -62,8 +62,8 @@ name_check() {
   fi
 }
 
-# Whether the API server image changes. Certificates are renewed in that case, as in `kubeadm upgrade`. False if the
-# manifest is missing, because the interrupted run that removed it has already made this check.
+# Whether the API server image changes, in which case certificates are renewed as in `kubeadm upgrade`. A missing
+# manifest means that an interrupted run is already past this point.
 changes_version() {
   [[ -e $manifests/kube-apiserver.yaml ]] || return 1
   [[ $(grep ' image: ' "$manifests/kube-apiserver.yaml") != "$(grep ' image: ' "$described/kube-apiserver.yaml")" ]]

@@ -2,7 +2,8 @@
 # Installs containerd, the CNI plugins and runc. Restarts containerd only if something changed.
 : "${PAUSE_IMAGE:?}" "${REGISTRIES[@]-}" "${REGISTRY_HOSTS[@]-}" "${mirror_mark:?}" "${containerd_settings:?}"
 
-# Records the installed releases. Written once containerd has started with them.
+# The file that lists the installed versions of containerd, runc and the CNI plugins. Written after containerd has
+# started.
 readonly containerd_record=/usr/local/lib/pulumi-kubeadm/containerd
 
 install_containerd() {

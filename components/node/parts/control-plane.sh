@@ -25,8 +25,8 @@ reconcile_control_plane() {
   reconcile_cluster_config
 }
 
-# Fails if Secrets are encrypted but the new API server manifest lacks the keys. The preview cannot detect this if
-# encryption was enabled by a `pulumi up` that did not complete.
+# Fails if Secrets are encrypted but the new API server manifest has no encryption configuration. This can happen if the
+# user reverts the setting after an interrupted `pulumi up`.
 refuse_dropping_encryption() {
   local file=/etc/kubernetes/pulumi-kubeadm-encryption/config.yaml
   [[ -e $file && $(grep --after-context 1 providers: "$file") == *secretbox* ]] || return 0
@@ -44,9 +44,8 @@ remove_earlier_files() {
   done
 }
 
-# Pulls images before the old pods are stopped, so that a slow pull cannot prolong the outage or time out the start.
-# Does nothing if the images were imported from a local mirror folder. kubeadm pulls its own images, and ctr
-# pulls those named in patches. Images that need credentials are left to the kubelet.
+# Pulls the new control plane images before the old pods are stopped, to keep the outage short. Skips images that come
+# from a local mirror folder. A patched image that needs credentials is pulled later, by the kubelet.
 pull_images() {
   local image missing
   [[ $MIRROR != file://* || $CONFIG == *$'\nimageRepository: '* ]] || return 0

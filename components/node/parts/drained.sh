@@ -3,8 +3,8 @@
 
 readonly drained_mark=pulumi-kubeadm/drained
 
-# mark_drained REASON: annotates the node as drained. A node that is already cordoned is not annotated, so it stays
-# cordoned afterwards.
+# mark_drained REASON: annotates the node, so that it is uncordoned later. A node that someone else has cordoned gets no
+# annotation, and so stays cordoned.
 mark_drained() {
   local name_and_cordon
   name_and_cordon=$(node_field '{.metadata.name}{.spec.unschedulable}') || return 1

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Preparation for machines that are not new: those that are already nodes, or have another CNI configuration.
+# Helpers for preparing a machine that is already a node, or that has CNI files from other software.
 : "${ROLE:?}"
 
 # Downloads in advance the binaries that the rolling update (settle.sh) will install. This saves time, because nodes are
@@ -18,8 +18,8 @@ fetch_ahead() {
   done
 }
 
-# Reports CNI configuration files left by other software. Pods would use such a file until the cluster's own is written,
-# or permanently if it sorts first. Files written after the machine was reserved for this cluster are not reported.
+# Reports CNI configuration files that were on the machine before this cluster. They could take precedence over the
+# cluster's pod network.
 check_other_pod_networks() {
   local file claim=/var/lib/pulumi-kubeadm/machine-of
   for file in /etc/cni/net.d/*.{conf,conflist,json}; do

@@ -8,7 +8,7 @@ drain_node() {
   phase "draining the node"
   mark_drained "$1" || fail "$NODE could not be marked as drained" "the API server does not answer" "see the API server's log"
   wait_for "$drain_limit_seconds" "the pods of $NODE to be evicted" drain && return
-  # Use a subshell, so that the failure report names the drain as its phase.
+  # Uncordon in a subshell, so that the error below still says that it occurred while draining.
   (uncordon_node) || echo "$NODE: could not be uncordoned" >&2
   explain_drain
 }

@@ -25,9 +25,9 @@ remove_node() {
     drain_node leaving
     release_volumes
   fi
-  # Create a join token that lasts a week, in case this removal is interrupted and then reverted: the machine must then
-  # rejoin, and no other step would create its token. An interrupted script exits at the next call of `phase`, so the
-  # token is not revoked. The description "leaving" tells other control planes not to wait for this node to join.
+  # Create a join token that lasts a week, so that the machine can rejoin if this removal is interrupted and the user
+  # then keeps the node. A completed removal deletes the token. The description "leaving" tells other control planes
+  # that no join is in progress.
   TOKEN_MINUTES=10080 mint_token "$TOKEN_ID" "$TOKEN_SECRET" "leaving $NODE"
   # Delete the Node before the etcd member: a missing Node tells join.sh to reset the machine and join again.
   phase "deleting the node"
@@ -50,8 +50,8 @@ reports_ready() {
   is_ready "$readiness"
 }
 
-# wait_for_quorum NODE: waits until etcd would keep its quorum without NODE's member, which is at $ADDRESS. The pool's
-# lock is still held on return.
+# wait_for_quorum NODE: waits until etcd would keep its quorum without NODE, whose IP is $ADDRESS. Returns holding the
+# lock that keeps other control planes from joining or leaving.
 wait_for_quorum() {
   wait_for "$quorum_limit_seconds" "etcd and the API to be healthy without $1" lock_if quorum_survives ||
     fail "$1 cannot be removed safely: $LAST_SEEN" "another etcd member or API server is missing or not healthy" \
@@ -109,9 +109,8 @@ quorum_survives() {
   quorum_survives_removal "$declared" && api_servers_suffice $((declared - 1))
 }
 
-# api_servers_suffice NUMBER: whether at least NUMBER other API servers are Ready; also true if this node's API server
-# is not Ready. Checking etcd alone is not enough: a joining control plane can have a healthy etcd member and an API
-# server that never starts.
+# api_servers_suffice NUMBER: whether this node's API server can be removed: it is not Ready anyway, or at least NUMBER
+# others are Ready. A healthy etcd does not prove that, since an API server can fail on its own.
 api_servers_suffice() {
   local pods others
   pods=$(kubectl --namespace kube-system get pods --selector component=kube-apiserver,tier=control-plane \

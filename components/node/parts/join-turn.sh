@@ -3,9 +3,9 @@
 
 turn_limit_seconds=900
 
-# Waits until no other control plane is joining, because etcd accepts only one new member at a time. Letting kubeadm
-# retry instead is unsafe: etcd keeps rejected requests in its Raft log, and a member that restarts soon afterwards
-# treats them as real members and tries to reach them forever.
+# Waits until no other control plane is joining, because etcd accepts only one new member at a time. Relying on
+# kubeadm's retries is unsafe: after a restart, etcd can replay a rejected "member add" and end up with a phantom
+# member.
 wait_for_turn() {
   phase "waiting until no other control plane is joining"
   open_pool_lock
@@ -14,18 +14,17 @@ wait_for_turn() {
       "run \`pulumi up\` again; if the machine no longer exists, remove it from the configuration or replace it"
 }
 
-# Takes the pool's lock if no other join is running. Pauses after a failure, because each check runs a process in an
-# etcd pod and takes CPU from the join in progress.
+# Takes the join lock if no other control plane is joining. Otherwise pauses, because frequent checks would slow that
+# join down.
 try_lock_for_join() {
   lock_if no_other_join_is_running && return
   sleep 1
   return 1
 }
 
-# Whether no other control plane is joining and all other etcd voters are healthy. A control plane is joining if it has
-# a token but is not a voter yet. Health matters because etcd rejects a new member while one is down, and kubeadm would
-# keep querying the failed member even after its removal. Ignores this node's own member from an interrupted join,
-# because the next join removes it.
+# Whether this control plane may join now. No other one may be joining, that is, have a bootstrap token but no etcd vote
+# yet. All other etcd voters must be healthy, or etcd rejects the new member. A member left by this node's own
+# interrupted join is ignored.
 no_other_join_is_running() {
   local tokens members names name
   tokens=$(bootstrap_tokens) || return 1

@@ -28,9 +28,8 @@ recorded_kube_proxy_mode() {
   ! is_member || kube_proxy_config | sed --quiet 's/^mode: //p'
 }
 
-# Prints the reason why nftables mode cannot be used, or nothing. Before Kubernetes 1.37, the nft in kube-proxy's image
-# crashes on sets that the host's nft 1.1.3 or newer created, and kubeadm cannot apply the patch from write_rules_probe.
-# kube-proxy also refuses nftables mode on kernels older than 5.13.
+# Prints why kube-proxy cannot use nftables mode; prints nothing if it can. The mode needs kernel 5.13 and Kubernetes
+# 1.37. Older kube-proxy images crash if the host has nft 1.1.3 or newer, and older kubeadm cannot patch kube-proxy.
 reason_for_iptables() {
   if is_older "$KUBERNETES_VERSION" 1.37; then
     echo "its nftables mode needs Kubernetes 1.37 or newer"
@@ -46,10 +45,9 @@ is_older() {
   [[ $1 != "$2"* && $(printf '%s\n' "$1" "$2" | sort --version-sort | head -n 1) == "$1" ]]
 }
 
-# Adds a probe that restarts kube-proxy when its nftables rules are missing. Reloading Debian's firewall flushes all
-# rules; kube-proxy notices that in iptables mode, but takes up to an hour in nftables mode. The startup probe prevents
-# restarts until the first rules exist, which requires an API server. The file name sorts first, so the user's patches
-# override this one.
+# Writes a kubeadm patch with a probe that restarts kube-proxy if a firewall reload has flushed its nftables rules.
+# kube-proxy alone would take up to an hour to notice. A startup probe allows time for the first rules. The user's
+# patches override this one.
 write_rules_probe() {
   local probe='exec: {command: [nft, list, chain, ip, kube-proxy, services]}, timeoutSeconds: 30'
   write_file "$patches_folder/kubeproxydaemonset#own+strategic.yaml" 0600 "spec:

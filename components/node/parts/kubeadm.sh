@@ -39,7 +39,7 @@ clear_leftovers() {
   kubeadm reset --force --cleanup-tmp-dir >>"$log_file" 2>&1 ||
     fail "kubeadm reset failed" "see the log below" "clear the machine by hand, or replace it"
   rm --recursive --force "$state_folder"
-  # Keep files from before the machine was reserved for this cluster, such as podman's networks.
+  # Delete the cluster's CNI files, but keep those that predate the cluster, such as podman's networks.
   for file in /etc/cni/net.d/*; do
     [[ $file -ot /var/lib/pulumi-kubeadm/machine-of ]] || rm --recursive --force "$file"
   done
@@ -113,9 +113,9 @@ explain_kubeadm() {
   fail "${seen:-kubeadm ended with an error}" "not one of the known ones" "read the log below"
 }
 
-# Prints lines of pattern#cause#repair; the first match wins. The order matters: an image pull can also fail with
-# "unknown authority". kubeadm's hint "required cgroups disabled" is not matched, since it appears whenever the kubelet
-# fails to start.
+# Prints a table of kubeadm errors. Each line has an error pattern, its cause and its fix, separated by "#". The first
+# match wins, so specific patterns come first. "required cgroups disabled" is left out, since kubeadm prints it for any
+# kubelet failure.
 known_causes() {
   cat <<'CAUSES'
 ERROR ImagePull|failed to pull image#an image could not be pulled#check the registry and this machine's way to it

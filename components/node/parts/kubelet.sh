@@ -16,7 +16,7 @@ reconcile_kubelet() {
   before=$(kubelet_state)
   install_programs kubelet
   install_kubelet_unit || true
-  # kubeadm reads the Node object, which the kubelet may register only after the join has returned.
+  # Wait for the Node object, which the next kubeadm command reads. It may not exist yet just after `kubeadm join`.
   wait_for 120 "the kubelet to register its Node" own_node || true
   kubeadm upgrade node phase kubelet-config --patches "$patches_folder" >>"$log_file" 2>&1 || explain_kubeadm
   # kubeadm leaves a backup of the config on every run.
@@ -37,7 +37,8 @@ manages_kubelet_flags() {
   [[ -e $state_folder/manages-kubelet-flags ]]
 }
 
-# Rewrites the flags file, which kubeadm writes only at the join. Keeps the two flags that kubeadm derives itself.
+# Updates the kubelet's flags in kubeadm-flags.env, which kubeadm writes only when a node joins. The flags for the
+# node's name and taints are kept.
 reconcile_kubelet_flags() {
   local flag current wanted=()
   manages_kubelet_flags || return 0
@@ -59,7 +60,8 @@ own_node() {
   command kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout 10s get node "$NODE" --output name
 }
 
-# Backs up the last healthy config and binary. A binary whose version file is empty may be incomplete, and is skipped.
+# Backs up the kubelet's config and binary for a rollback. Skips a half-installed binary, which has an empty version
+# file.
 back_up_kubelet() {
   local record=/usr/local/lib/pulumi-kubeadm/kubelet
   [[ -e $kubelet_mark ]] || cp "$kubelet_config" "$kubelet_mark"

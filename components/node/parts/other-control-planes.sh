@@ -24,8 +24,8 @@ wait_for_quorum() {
       "repair or replace that machine, then run \`pulumi up\` again"
 }
 
-# Whether etcd has the configured number of voters and the others are all healthy. Counting the voters detects a control
-# plane that is being replaced, which has no Node to check.
+# Whether etcd has all its configured voters, and the other voters are healthy. A missing voter means that another
+# control plane is being replaced.
 quorum_survives_restart() {
   local declared voters others
   others_are_healthy || return 1
@@ -43,8 +43,7 @@ quorum_survives_restart() {
   [[ -z $others ]] || etcdctl_at "$others" endpoint health
 }
 
-# Prints the configured number of etcd members. Prints 1 if no API server answers, not even the local one, because this
-# may be the only control plane.
+# Prints the configured number of etcd members. If no API server answers, assumes a single control plane and prints 1.
 declared_members() {
   local declared
   if ! declared=$(kubectl --namespace kube-system get configmap pulumi-kubeadm --output jsonpath='{.data.controlPlaneNodes}'); then
@@ -78,8 +77,8 @@ others_are_healthy() {
   done
 }
 
-# Prints the addresses of the other control planes. Prints none if no API server answers, including the local one: this
-# may be the only control plane, and there is nothing to wait for.
+# Prints the addresses of the other control planes. If no API server answers, assumes a single control plane and prints
+# nothing.
 other_control_planes() {
   local addresses
   if ! addresses=$(kubectl get nodes --selector node-role.kubernetes.io/control-plane \

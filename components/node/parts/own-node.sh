@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Stops init.sh and join.sh from resetting a node that pulumi-kubeadm did not set up.
-# Those scripts would mistake the node's files for the leftovers of an interrupted run. Auto scaling instances are
-# always new, so they omit this file.
+# Protects a node that was set up by other means. Without this check, init.sh and join.sh would mistake its files for
+# the leftovers of a failed join, and reset it.
 
 readonly begun_record=/var/lib/pulumi-kubeadm/node-begun
 

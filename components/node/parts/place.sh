@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# A "place" is a node name from the configuration, such as worker-1.
-# On platforms that join a replacement before removing the old machine, two Nodes briefly share a place, so each Node is
-# named PLACE plus a unique suffix. On other platforms PLACE equals NODE, even if the user chose the name.
+# Helpers for Node names with a suffix. On AWS, a replacement joins before the old machine is removed, so each Node
+# needs a unique name: NODE is worker-1-i3f9a2, and PLACE is the configured name, worker-1. Elsewhere, PLACE equals
+# NODE.
 : "${PLACE:?}"
 
 has_name_suffix() {
@@ -12,8 +12,8 @@ is_in_same_place() {
   [[ $1 =~ ^$PLACE(-[a-z][0-9a-z]*)?$ ]]
 }
 
-# Whether this Node is the newest one for its configured name (PLACE, such as worker-1), and that name is still in the
-# configuration. If so, Pulumi is replacing only the step, not the machine, and the Node must be kept.
+# Whether this Node must be kept: its base name (such as worker-1) is still configured, and no newer Node has replaced
+# it.
 is_newest_in_configured_place() {
   local places names name last=""
   has_name_suffix && is_this_machine || return 1

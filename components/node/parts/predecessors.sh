@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
 # Cleans up after the machines that this control plane replaces (predecessors), so they do not block its etcd join.
 
-# Revokes the predecessors' join tokens, because their joins will not resume. Also removes their etcd members if those
-# are unhealthy, because etcd rejects a new member while one is down. A healthy predecessor is removed later, by its own
-# delete step.
+# Cleans up after the old machines that this control plane replaces. Revokes their join tokens, and removes their etcd
+# members if unhealthy, since etcd rejects a new member while one is down. Healthy members are removed after the join.
 clear_predecessors() {
   local tokens members name secret peer client
   has_name_suffix || return 0
@@ -23,7 +22,7 @@ is_predecessor() {
   [[ $1 != "$NODE" ]] && is_in_same_place "$1"
 }
 
-# clear_predecessor NAME PEER_URL: deletes the Node and the etcd member, as remove_node would.
+# clear_predecessor NAME PEER_URL: deletes the Node and the etcd member of a control plane that is being replaced.
 clear_predecessor() {
   local ADDRESS=${2#https://}
   ADDRESS=${ADDRESS%:*}

@@ -2,8 +2,8 @@
 # Adds the cluster's addresses to NO_PROXY on machines that have an egress proxy.
 : "${DIRECT[@]:?}"
 
-# Adds the missing DIRECT entries to NO_PROXY, if a proxy is set. Changes nothing else, because kubeadm copies the proxy
-# variables into the static pod manifests and any change restarts those pods.
+# Adds the cluster's addresses ($DIRECT) to NO_PROXY, if a proxy is set. Existing entries stay as they are, because
+# kubeadm copies NO_PROXY into the static pods and any change restarts them.
 keep_cluster_off_proxy() {
   local name entry names=()
   compgen -e | grep --quiet --ignore-case --line-regexp 'https\?_proxy' || return 0

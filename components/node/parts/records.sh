@@ -12,8 +12,8 @@ reconcile_cluster_config() {
   choose_kube_proxy_mode
   [[ $(recorded_checksum described) != "$(config_checksum)" ]] || return 0
   phase "recording the configuration in the cluster"
-  # Remove the checksum first, so that the configuration is uploaded again even if this run is interrupted and the
-  # change is reverted.
+  # Remove the checksum annotation first. If this run is interrupted, the next one then always uploads the configuration
+  # again.
   annotate_config pulumi-kubeadm/described-
   run_kubeadm init phase upload-config all || explain_kubeadm
   all_have_the_version || return 0
@@ -71,8 +71,8 @@ recorded_checksum() {
   in_kube_system get configmap kubeadm-config --output "jsonpath={.metadata.annotations.pulumi-kubeadm/$1}"
 }
 
-# Whether all other API servers run KUBERNETES_VERSION. An unreachable one fails the step: if it merely counted as not
-# yet upgraded, every control plane might skip updating the addons.
+# Whether all other API servers run KUBERNETES_VERSION. Exits with an error if one is unreachable, since answering "no"
+# could leave the addons on the old version unnoticed.
 all_have_the_version() {
   local addresses address
   addresses=$(other_control_planes) ||
@@ -106,8 +106,8 @@ reconcile_addons() {
   rm --force "$kube_proxy_mark"
 }
 
-# Updates CoreDNS, then restores the Service's trafficDistribution, which kubeadm drops. This must happen before
-# kube-proxy restarts, or its stale rules would send queries to CoreDNS pods that the rollout is terminating.
+# Updates CoreDNS, then restores the kube-dns Service's trafficDistribution, which kubeadm removes. Call this before
+# restarting kube-proxy, or DNS queries could go to terminating pods during the restart.
 reconcile_coredns() {
   local preference
   preference=$(in_kube_system get service kube-dns --ignore-not-found --output jsonpath='{.spec.trafficDistribution}')

@@ -7,8 +7,8 @@ wait_until_stopped() {
     "kill its container by hand, or reboot the machine"
 }
 
-# Waits for the kubelet's next container relist (once a second), when it forgets the stopped pods. That can be later
-# than the removal of their cgroup slices. Starting a pod with the same name any sooner would delay it by 10 to 15 s.
+# Gives the kubelet time to notice that the pods have stopped; it polls once a second. A pod that is recreated sooner
+# takes 10 to 15 s longer to start.
 let_kubelet_forget() {
   sleep 1.3
 }
@@ -22,8 +22,8 @@ is_gone() {
   [[ -z $pod ]] || ! systemctl is-active --quiet "$pod"
 }
 
-# is_crash_looping COMPONENT SINCE: whether the kubelet has logged three different back-off delays since SINCE (Unix
-# time). One long delay is not enough, because crashes before SINCE could have caused it.
+# is_crash_looping COMPONENT SINCE: whether the component has crashed at least three times since the Unix time SINCE.
+# Crashes are counted by the distinct back-off delays in the kubelet's log.
 is_crash_looping() {
   local pauses
   pauses=$(journalctl --unit kubelet --since "@$2" --no-pager --output cat |

@@ -64,9 +64,8 @@ restart_static_pods() {
   rm --recursive --force "$replaced"
 }
 
-# Upgrades the kubelet while the static pods are stopped. If they were running, a new minor version would give them new
-# UIDs and restart them all at once, before the load balancer could drain the API server. If the new kubelet does not
-# run with the old configuration, it is rolled back here and upgraded later.
+# Upgrades the kubelet while the static pods are stopped, because a new kubelet minor version would restart running ones
+# abruptly. If the new kubelet rejects the old configuration, it is rolled back and upgraded later.
 upgrade_kubelet() {
   ! has_program kubelet || return 0
   back_up_kubelet
@@ -109,8 +108,8 @@ restore_missing_manifests() {
   done
 }
 
-# verify_interrupted_restarts COMPONENT...: waits until the components started by an interrupted run are healthy, except
-# the listed ones, which are about to restart.
+# verify_interrupted_restarts COMPONENT...: finishes the health checks of static pods that an interrupted run restarted.
+# Skips the listed components, which are about to restart again.
 verify_interrupted_restarts() {
   local file component
   for file in "$replaced"/*.yaml; do
@@ -158,8 +157,8 @@ is_healthy_or_crash_looping() {
   is_healthy "$1" || is_crash_looping "$@"
 }
 
-# roll_back COMPONENT: restores the previous manifests of this component and of those not started yet. Then fails,
-# showing the component's last log lines.
+# roll_back COMPONENT: handles a component that failed to start. Restores the old manifests of all components that are
+# still down, then exits with the component's last log lines.
 roll_back() {
   local seen=$LAST_SEEN output cause="probably an invalid flag or file, or an incompatible version"
   output=$(pod_log_tail "$1")

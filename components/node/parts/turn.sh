@@ -2,9 +2,9 @@
 # One lock file per node pool, so that only one node of a pool at a time starts to join, drain or leave.
 : "${POOL:?}"
 
-# others_of_pool NAMES [PLACES]: reads node names on stdin, and prints those in $POOL except $NODE. NAMES maps each
-# custom node name to its default name, as in "db-a=worker-1". All other nodes have their default name, possibly with a
-# machine-specific suffix. PLACES, a list of default names, limits the output to those nodes.
+# others_of_pool NAMES [PLACES]: filters the node names on stdin to the other nodes of $POOL. A node's pool follows from
+# its default name, such as worker-1. NAMES translates custom names, as in "db-a=worker-1". If PLACES is given, only
+# nodes with those default names are printed.
 others_of_pool() {
   awk -v names="$1" -v places="${2-all}" -v pool="$POOL" -v node="$NODE" '
     BEGIN { count = split(names, words, /[ =]/); for (i = 1; i < count; i += 2) named[words[i]] = words[i + 1] }
@@ -17,8 +17,8 @@ open_pool_lock() {
   exec 8>"/run/pulumi-kubeadm-$POOL.lock"
 }
 
-# lock_if CHECK: takes the pool's lock and runs the check. Keeps the lock if the check passes. Otherwise releases it,
-# because the check might be waiting for another node that needs the lock too.
+# lock_if CHECK: takes the node pool's lock, and keeps it only if the command CHECK succeeds. Holding it after a failed
+# check could deadlock with another node.
 lock_if() {
   if ! flock --nonblock 8; then
     echo "another node of the pool $POOL is joining, being drained or leaving"

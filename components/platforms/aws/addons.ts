@@ -42,7 +42,8 @@ export function awsAddons(names: readonly AwsAddon[], args: CloudControllerArgs 
 }
 
 /**
- * Attaches the addons' IAM policies to the IAM roles of control planes and workers. Autoscaling pools have their own.
+ * Attaches the addons' IAM policies to the IAM roles of control planes and workers. Autoscaling pools use a separate
+ * IAM role.
  */
 export function grant(
     name: string,

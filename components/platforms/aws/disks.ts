@@ -11,8 +11,8 @@ export interface RootVolumeInfo {
 }
 
 /**
- * Looks up the cluster's root volumes in AWS. Needed only until the first `pulumi up` completes and saves their sizes
- * in the stack outputs.
+ * Looks up the sizes of the cluster's root volumes in AWS. After the first successful `pulumi up`, the sizes come from
+ * the stack outputs instead.
  */
 export async function lookUpDisks(clusterName: string): Promise<RootVolumeInfo[]> {
     const { ids } = await ec2.getInstances({

@@ -17,7 +17,7 @@ const read = ["get", "list", "watch"];
 /** The tag that the EBS CSI driver puts on the volumes it creates; its value is the cluster name. */
 const volumeTag = "ebs.csi.aws.com/cluster-name";
 
-/** The driver's policy for the control planes' IAM role, limited to this cluster's volumes and instances. */
+/** The IAM policy for the EBS CSI controller, limited to this cluster's volumes and instances. */
 export function ebsPolicy(clusterName: string): string {
     const made = { StringEquals: { [`ec2:ResourceTag/${volumeTag}`]: clusterName } };
     const volumes = "arn:*:ec2:*:*:volume/*";

@@ -5,7 +5,7 @@ export interface EbsArgs {
     readonly region: string;
     /** Number of control planes, which run the controller. */
     readonly controlPlanes: number;
-    /** "key=value:Effect" or "key:Effect". */
+    /** Taints, as "key=value:Effect" or "key:Effect". */
     readonly controlPlaneTaints: readonly string[];
 }
 

@@ -49,7 +49,7 @@ export function awsChanges(before: AwsFacts, after: AwsFacts, replaced: readonly
 }
 
 function subnetRules(before: AwsFacts, after: AwsFacts): string[] {
-    // A changed VPC or zone list is already refused by another rule.
+    // Compare the subnets only if the VPC and zones are unchanged. Another rule reports changes to those.
     return before.awsVpc === after.awsVpc && before.awsZones === after.awsZones
         ? [
               ...subnetProblem("privateSubnets", before.awsPrivateSubnets, after.awsPrivateSubnets),
@@ -59,8 +59,8 @@ function subnetRules(before: AwsFacts, after: AwsFacts): string[] {
 }
 
 /**
- * Refuses a change of subnets, which would replace all machines at once. `before` or `after` is undefined if the
- * cluster does not use the subnets at that time; the change is then allowed.
+ * Refuses a change of subnets, which would replace all machines at once. Starting or ceasing to use the subnets
+ * (`before` or `after` is undefined) is allowed.
  */
 function subnetProblem(field: string, before: string | undefined, after: string | undefined): string[] {
     return before === undefined || after === undefined || before === after

@@ -28,7 +28,7 @@ remove() {
   rm --force "$program"
 }
 
-# systemd retries the service until the machine has joined as a control plane.
+# Prints the systemd unit that publishes the token. The unit fails and is retried until this control plane has joined.
 service() {
   cat <<UNIT
 [Unit]

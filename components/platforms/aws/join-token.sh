@@ -31,8 +31,8 @@ revoke() {
   kubectl delete secret "$1" --ignore-not-found >/dev/null
 }
 
-# Revokes the tokens that are older than the grace period. No other control plane can still be publishing one of them,
-# because this script's systemd service times out after two minutes.
+# Revokes the tokens that are older than the grace period. Newer ones are kept, because another control plane may be
+# about to publish one.
 revoke_earlier() {
   local made name limit
   limit=$(date --date "-$grace_minutes minutes" +%s)

@@ -7,8 +7,8 @@ const joinToken = new Script("components/platforms/aws/join-token.sh", "aws-api.
 const installJoinToken = new Script("components/platforms/aws/install-join-token.sh", "timer.sh");
 
 /**
- * The lifetime of a join token. It spans two runs of the 30-minute timer, so that after a failed run the next run, or
- * another control plane, still has time to publish a new token.
+ * The lifetime of a join token. A new one is published every 30 minutes, so this leaves time to recover from a failed
+ * run.
  */
 const tokenMinutes = 60;
 

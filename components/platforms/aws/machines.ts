@@ -29,10 +29,7 @@ export interface AwsMachineArgs {
     readonly login: tls.PrivateKey;
     readonly region: string;
     readonly tags: Tags;
-    /**
-     * Id of the etcd restore that the cluster's data came from; empty if it was never restored. A new id replaces the
-     * instance.
-     */
+    /** Identifies the last etcd restore; empty if there was none. A new value replaces the instance. */
     readonly origin: string;
     /** Whether a replacement instance is created before the old one is deleted. @default false */
     readonly surges?: boolean;
@@ -170,7 +167,7 @@ function describe({ spec, origin }: AwsMachineArgs): pulumi.Inputs {
     };
 }
 
-/** The stashed value, typed as a string instead of `any`. */
+/** The value stored in a `pulumi.Stash`, typed as a string instead of `any`. */
 function asText({ output }: pulumi.Stash): pulumi.Output<string> {
     return output as pulumi.Output<string>;
 }

@@ -26,8 +26,7 @@ export type PermissionCheck =
           /** Actions that the caller's policies deny or do not allow. */
           readonly refused: readonly Permissions[];
           /**
-           * Actions that the simulator cannot decide because it has no value for a condition key, and the names of
-           * those keys.
+           * IAM actions that the policy simulator could not evaluate, and the condition keys whose values it lacked.
            */
           readonly unclear: { readonly actions: readonly string[]; readonly keys: readonly string[] };
       }
@@ -177,8 +176,8 @@ function need(module: string, type: string, example: string, actions: string): P
 }
 
 /**
- * A sanity check for the IAM policy simulator. Every preview performs this action, so a simulator that denies it cannot
- * be trusted.
+ * An action that the caller is known to be allowed. If the IAM policy simulator denies even this one, its results are
+ * ignored.
  */
 const knownAllowedAction = "ec2:DescribeAvailabilityZones";
 

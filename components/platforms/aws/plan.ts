@@ -79,8 +79,8 @@ export function kindOfInstance({ instanceType, isSpot }: Pick<AwsMachineSpec, "i
 
 const defaultDisk = 40;
 const smallTypes: Readonly<Record<Architecture, { node: string; other: string }>> = {
-    // `other` is for the bastion and external etcd. The bastion needs this size because it runs kubectl for many nodes
-    // at once.
+    // `other` is the instance type for external etcd and the bastion. A smaller bastion could not run kubectl for many
+    // nodes at once.
     arm64: { node: "t4g.medium", other: "t4g.small" },
     amd64: { node: "t3.medium", other: "t3.small" },
 };

@@ -35,14 +35,11 @@ export interface AwsPlatformArgs {
     readonly region: string;
     /** The AMI id for new instances. */
     readonly image: string;
-    /**
-     * Id of the etcd restore that the cluster's data came from; empty if it was never restored. A new id replaces all
-     * nodes.
-     */
+    /** Identifies the last etcd restore; empty if there was none. A new value replaces all nodes. */
     readonly origin: string;
     /** Whether a node's replacement instance is created before the old one is deleted. */
     readonly surges: boolean;
-    /** A marker resource for the cluster's data, which a restore replaces. The nodes depend on it. */
+    /** An empty Pulumi resource that the nodes depend on. It is replaced when etcd is restored from a snapshot. */
     readonly data: pulumi.Resource;
 }
 
@@ -159,9 +156,8 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                     spec,
                     hasEtcd: kind === "etcd" || (kind === "controlPlane" && etcd === "stacked"),
                     origin: args.origin,
-                    // Allocate the addresses of etcd machines before their instances, because every member needs all
-                    // members' addresses to join. Otherwise there would be a deadlock: a member would wait for the
-                    // other instances to be created, and they would wait for that member to join.
+                    // Give etcd machines fixed IPs that are allocated before their instances. A joining member needs
+                    // all members' IPs, so waiting for the instances would deadlock a rolling replacement.
                     keepsAddress: kind === "etcd",
                     surges: args.surges && kind !== "etcd",
                 },

@@ -133,8 +133,8 @@ export class AwsPools extends pulumi.ComponentResource {
                 healthCheckType: "EC2",
                 capacityRebalance: pool.isSpot,
                 defaultInstanceWarmup: warmupSeconds,
-                // Do not wait for capacity. The provider would wait for the last size it saw, which an autoscaler may
-                // have changed, and would fail whenever AWS is out of the instance type.
+                // Do not wait for the group to reach its desired size. An autoscaler may change that size, and a
+                // shortage of instances should not fail `pulumi up`.
                 waitForCapacityTimeout: "0",
                 // Declare the hook inline, because instances launch before a separate LifecycleHook could be created.
                 initialLifecycleHooks: [hook],
@@ -156,8 +156,8 @@ export class AwsPools extends pulumi.ComponentResource {
 
     /** Makes the group wait for each new instance to join, and lets instances complete the lifecycle action. */
     private makeHook({ name }: AwsPoolSpec, group: autoscaling.Group, { role }: Identity): void {
-        // The provider never reads or updates an initial hook, so the same hook is declared again as a managed
-        // resource.
+        // Declare the hook a second time, as its own resource, because the AWS provider never updates
+        // `initialLifecycleHooks`.
         new autoscaling.LifecycleHook(name, { ...hook, autoscalingGroupName: group.name }, { parent: this });
         new iam.RolePolicy(
             `${name}-complete-launch`,
@@ -172,8 +172,8 @@ export class AwsPools extends pulumi.ComponentResource {
         { profile }: Identity,
     ): ec2.LaunchTemplate {
         const { tags, image, securityGroupId } = this.args;
-        // Keep the pool's AMI in a `pulumi.Stash`, so that a newer AMI is used only when the instances are replaced for
-        // another reason. Stash the root device name too, because a withdrawn AMI can no longer be looked up.
+        // Pin the pool's AMI in the Pulumi state, so that a newly published AMI does not replace the instances. Pin its
+        // root device name too, which cannot be looked up once the AMI is withdrawn.
         const stashedImage = new pulumi.Stash(
             `${pool.name}-birth`,
             { input: { image: image.id, rootDevice: rootDevice(image.id) } },

@@ -101,8 +101,7 @@ async function lookUpInstanceTypes(names: readonly string[]): Promise<Record<str
 
 /** Reads the vCPU quota. The check is optional: a caller who cannot read the quota can still create a cluster. */
 async function lookUpQuota(): Promise<number | undefined> {
-    // The timeout cannot cancel the provider call. The program continues after the timeout, but its process exits only
-    // when the call returns.
+    // The timeout only stops the wait. The AWS call cannot be cancelled, and keeps this process alive until it returns.
     const silence =
         `Service Quotas did not respond in ${quotaSeconds} s; this command continues, but exits only when the provider ` +
         "stops retrying; lower aws:maxRetries to shorten the wait";

@@ -23,7 +23,7 @@ export function needsPublicSubnets({ awsBastion, awsPublicEndpoint }: ClusterCon
     return awsBastion === undefined || awsPublicEndpoint;
 }
 
-/** Validates the configuration for platform aws. */
+/** Validates the configuration for platform `aws`. */
 export function awsRules(config: ClusterConfig): string[] {
     return [
         ...zoneRules(config),
@@ -118,8 +118,7 @@ export function capacityWarnings(config: ClusterConfig): string[] {
     const named = poolsOf(config).map(({ nodes }) => nodes.length);
     const groups = autoscalingPools(config).map(({ max, maxUnavailable }) => max + Math.min(max, maxUnavailable));
     const counts = [etcdNames(config).length, ...named, Math.max(...named), ...groups];
-    // Count the addresses of the first zone, which is the fullest: each pool places its first machine there, so round
-    // up each pool's share.
+    // Estimate the addresses needed in the fullest zone: each pool's size divided by the number of zones, rounded up.
     const needed = counts.reduce((sum, count) => sum + Math.ceil(count / zones.length), balancerAddresses);
     const room = zoneCapacity(vpc.cidr);
     return needed > room

@@ -8,7 +8,7 @@ type Source = { readonly referencedSecurityGroupId: pulumi.Input<string> } | { r
 
 export interface AwsSecurityGroupsArgs extends RuleArgs {
     readonly vpcId: pulumi.Input<string>;
-    /** The source CIDRs of the rules that have `from: "allowed"`. */
+    /** The CIDRs from which users may connect: the config key `awsAllowedCidrs`. */
     readonly allowedCidrs: readonly string[];
     readonly tags: Tags;
 }

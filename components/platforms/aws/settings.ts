@@ -27,12 +27,12 @@ export interface NewVpc {
 /** An existing VPC. Its private subnets must have egress, and DNS must be enabled. */
 export interface ExistingVpc {
     readonly id: string;
-    /** Each of the two lists has one subnet per zone, in the order of `awsZones`. */
+    /** One subnet id per zone, in the order of `awsZones`. The same applies to `publicSubnets`. */
     readonly privateSubnets: readonly string[];
     readonly publicSubnets: readonly string[];
 }
 
-/** The network of platform aws. */
+/** The cluster's VPC: one to create, or an existing one. */
 export type AwsVpc = NewVpc | ExistingVpc;
 
 /** The EC2 instance settings of a pool. */
@@ -110,7 +110,7 @@ export const awsBastion: Reader<AwsBastionSettings> = (value) => {
     return { host: hostName(own("host")), user: own("user"), hostKey: hostKeyOf(own("hostKey")), from: own("from") };
 };
 
-/** The config keys of platform aws. */
+/** The config keys of platform `aws`. */
 export const awsKeys = {
     /**
      * Two or three availability zones in `aws:region` for the machines of platform `aws`. One zone is enough for a

@@ -53,8 +53,8 @@ export function userData(args: UserDataArgs): string {
 }
 
 /**
- * The user data for platform aws, and revision 2 of `machineUserData`. The text for nodes without an etcd disk must not
- * change, or users' machines would be replaced; add a new revision instead.
+ * cloud-init user data for EC2 instances. Users' programs get the same text from `machineUserData({ revision: 2 })`, so
+ * changing it would replace their machines. Add a new revision instead.
  */
 export function instanceUserData(args: UserDataArgs): string {
     const config = cloudConfig(args);

@@ -41,7 +41,8 @@ refuse_claimed_machine() {
 take_machine() {
   await_address
   if [[ -n $claimed_as ]]; then
-    # Catch swapped node names here, because the preview can detect them only after the first update has completed.
+    # Refuse to give a machine another node name while it runs etcd. The preview cannot check this until the first
+    # `pulumi up` has completed.
     [[ $claimed_for == "$NODE" ]] || ! pidof etcd >/dev/null ||
       fail "the machine is already in use as $claimed_for, and runs an etcd member" "the \"hosts\" key now lists the machine under another name" \
         "list this machine as $claimed_for again, and use another for $NODE; if $claimed_for has already been replaced, stop etcd on this machine"
@@ -75,9 +76,8 @@ is_ours() {
   [[ $claimed_by == "$CLUSTER" && $claimed_for == "$NODE" ]]
 }
 
-# Whether an interrupted `pulumi up` of a cluster with this name wrote the ownership file, but installed nothing. That
-# file would block the machine forever: no Pulumi state tracks it, so `pulumi destroy` does not remove it, and a new
-# stack of the same name has a different id.
+# Whether the ownership file is a leftover of an interrupted `pulumi up`: it has this cluster's name, but nothing was
+# installed. Such a file may be overwritten, since no `pulumi destroy` would ever remove it.
 is_orphaned_claim() {
   local record
   [[ ${claimed_by% *} == "${CLUSTER% *}" && $claimed_by != "$CLUSTER" && ! -e $haproxy_ca ]] || return 1
@@ -95,8 +95,8 @@ release() {
   clear_machine
 }
 
-# Kills the processes that an interrupted update left running, such as kubeadm; the machine is about to be reset anyway.
-# Kills nothing while apt-get or dpkg is among them, so that a package installation can finish.
+# Kills the processes that an interrupted `pulumi up` left running, such as kubeadm; the machine is about to be reset
+# anyway. Kills nothing while apt-get or dpkg is among them, so that a package installation can finish.
 kill_interrupted_step() {
   local pid pids name
   name=$(cat /etc/kubernetes/pulumi-kubeadm/node-name 2>/dev/null || echo "$NODE")

@@ -19,8 +19,7 @@ export function hostsFacts(config: ClusterConfig): HostsFacts {
     const own = balancer === undefined ? undefined : (virtualAddress ?? balancer.host ?? balancer.address);
     const front = balancer ?? config.hosts[admin];
     return {
-        // If `controlPlaneEndpoint` is set, the operator connects to that host too, instead of the load balancer's
-        // address.
+        // Users connect to `controlPlaneEndpoint` if it is set, and to the load balancer's own address otherwise.
         ...(own === undefined ? {} : { loadBalancerHost: endpoint === undefined ? own : endpointParts(endpoint).host }),
         ...(virtualAddress === undefined ? {} : { virtualAddress }),
         ...(front === undefined

@@ -12,13 +12,16 @@ export interface MachineIdentities extends Pick<PlatformFacts, "machines"> {
     readonly hostKeys?: Readonly<Record<string, string>>;
 }
 
-/** Placeholder for a host's `identity` field while a preview does not know it. The host then counts as rebuilt. */
+/**
+ * Used in place of a host's `identity` field while that is unknown in a preview. The preview then assumes that the
+ * server is rebuilt.
+ */
 export const pendingIdentity = "known-by-the-update";
 
 /**
- * Compares an entry of `hosts` with the recorded machine. `new-key` means that only the host key changed; the caller
- * must then check the ownership file on the machine, which is gone after a reinstall. Adding or removing an `identity`
- * does not count as a change.
+ * Tells whether a configured host is still the same machine as in the last `pulumi up`. The result `new-key` means that
+ * only its SSH host key changed, so the caller must log in to see whether it was reinstalled. Adding or removing the
+ * `identity` field is not a change.
  */
 export function compareHost(
     before: MachineIdentities,
@@ -39,8 +42,8 @@ export function hostKeyOf({ machines, hostKeys }: MachineIdentities, name: strin
 }
 
 /**
- * Computes the `MachineIdentities` to save. An unchanged machine keeps its original id (address, host key and
- * `identity` field). Machines in `rekeyed` count as unchanged despite a new host key.
+ * Computes the machine ids to save in the stack outputs. A machine keeps its id until it is replaced. `rekeyed` lists
+ * machines that only got a new SSH host key, and so keep their id too.
  */
 export function machineIdentities(
     config: ClusterConfig,

@@ -37,7 +37,10 @@ export interface HostSpec extends HostInputs {
     readonly pool: string;
     /** How often this machine has been replaced through the config key `replace`. */
     readonly generation: number;
-    /** The host key and `identity` field from when the machine was added to the cluster. @default its host key */
+    /**
+     * The machine's original id, made of its SSH host key and `identity` field. It survives a change of the host key.
+     * @default its host key
+     */
     readonly claimedAs?: string | undefined;
 }
 
@@ -54,16 +57,16 @@ export interface HostsPlatformArgs {
     readonly httpProxy?: HttpProxy | undefined;
     /** Whether the cluster is already running, which means that its endpoint responds. */
     readonly isRunning: boolean;
-    /** Whether the program may create the machines too, so that a rejected first login is worth retrying. */
+    /** Whether the machines may have just been created, in which case a rejected SSH login is retried. */
     readonly mayBeBooting: boolean;
     readonly endpoint: pulumi.Input<Endpoint>;
     /** The SSH private key for all machines. */
     readonly loginKey: pulumi.Input<string>;
     /** Whether the admin machine is the SSH jump host for the other machines. */
     readonly overAdmin: boolean;
-    /** Id of the etcd restore that the cluster's data came from; empty if it was never restored. */
+    /** Identifies the last etcd restore; empty if there was none. */
     readonly origin: string;
-    /** A marker resource for the cluster's data, which a restore replaces. The machines depend on it. */
+    /** An empty Pulumi resource that the machines depend on. It is replaced when etcd is restored from a snapshot. */
     readonly data: pulumi.Resource;
     /** Prefix for the machines' resource names. @default none */
     readonly prefix?: string;
@@ -166,9 +169,8 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
         this.loadBalancers = args.admin.role === "load-balancer" ? [this.admin, ...second] : [];
         this.machines = args.nodes.map((spec) => machine(spec, over));
         const shares = this.shareAddress(args);
-        // If the control planes of a running cluster hold the virtual IP, joins must not wait for their keepalived
-        // resources. That would be a deadlock: a control plane that is being replaced waits for other nodes to join,
-        // and they would wait for its keepalived.
+        // Nodes normally wait for keepalived before they join. Skip that wait in a running cluster whose control planes
+        // hold the virtual IP, where it would deadlock the replacement of a control plane.
         this.movingEndpoint = this.loadBalancers.length > 0 || !args.isRunning ? shares : [];
         this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
         this.knownHosts = knownHosts([this.admin, ...second, ...this.machines]);
@@ -256,8 +258,8 @@ class HostMachine extends pulumi.ComponentResource {
             isCleared: true,
             connection,
             address: pulumi.output(address),
-            // Depend on `resource`, so that Pulumi runs the machine's other scripts after the machine is reserved, and
-            // their delete actions before it is wiped.
+            // Include `resource.id` only to create a Pulumi dependency. The machine's scripts then run after it is
+            // reserved, and are deleted before it is wiped.
             identity: pulumi.all([resource.id, identityText]).apply(([, text]) => text),
             resource,
         };
@@ -266,8 +268,8 @@ class HostMachine extends pulumi.ComponentResource {
 }
 
 /**
- * The machine's replacement count and the id of the last etcd restore, if any. Changing one replaces the machine, as
- * does changing its address or host key.
+ * Pulumi inputs that force the machine to be reset: a counter that the `replace` list raises, and the id of the last
+ * etcd restore.
  */
 function replacementInputs({ generation }: HostSpec, origin: string): Readonly<Record<string, number | string>> {
     return {

@@ -51,7 +51,7 @@ function nameRules(config: ClusterConfig): string[] {
             .filter((name) => !known.includes(name))
             .map((name) => {
                 const problem = `hosts: "${name}" is not a machine of this cluster; `;
-                // If the pool exists and only the number is wrong, suggest no similar name.
+                // For a name such as worker-9, whose pool exists, the likely mistake is the pool's count, not a typo.
                 if (poolNameOf(config, name) !== undefined) {
                     return `${problem}raise the node count of its pool, or remove the entry`;
                 }

@@ -49,7 +49,7 @@ const hosts: Reader<Readonly<Record<string, HostSettings>>> = mapOf((value) => {
     };
 });
 
-/** The config keys of platform hosts. */
+/** The config keys of platform `hosts`. */
 export const hostsKeys = {
     /**
      * The existing machines of platform `hosts` by name, each with `address` and `hostKey`, and optionally `host`,

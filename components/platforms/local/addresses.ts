@@ -3,8 +3,8 @@ import { addressAt, parseSubnet, size } from "../../../base/subnet";
 const loadBalancer = 5;
 const workers = 100;
 /**
- * Host numbers (offsets in the subnet) of the two load balancers of a pair. Their virtual IP is the address that a
- * single load balancer would have, so adding the second one does not change the endpoint.
+ * The subnet offsets of the load balancers when there are two. They share offset 5, the address of a single load
+ * balancer, as their virtual IP.
  */
 const pair = { "load-balancer": 6, "load-balancer-2": 7 };
 /** The base offset in the subnet for each kind of machine. For example, control-plane-2 is at offset 10 + 2. */
@@ -18,8 +18,8 @@ const kept = 5;
 export type Hosts = Readonly<Record<string, number>>;
 
 /**
- * The IP address of a local machine. Its host number is 5 for load-balancer, 10 + N for control-plane-N, 30 + N for
- * etcd-N and 100 + N for worker-N. Other machines use the number assigned in `hosts`.
+ * The IP address of a local machine. Its offset in the subnet is 5 for load-balancer, 10 + N for control-plane-N, 30 +
+ * N for etcd-N and 100 + N for worker-N. `hosts` has the offsets of all other machines.
  */
 export function localAddress(subnet: string, name: string, hosts: Hosts = {}): string {
     const host = fixedHost(name) ?? hosts[name];
@@ -35,9 +35,8 @@ export function pairAddress(subnet: string, name: keyof typeof pair): string {
 }
 
 /**
- * Assigns host numbers (offsets in the subnet) to the nodes of `workerPools`. Existing nodes keep theirs, and a new
- * node gets the lowest free one. A removed node's number is reused only when no other is free, because its container
- * may still exist, or the node may be added again.
+ * Assigns subnet offsets to the nodes of `workerPools`. Existing nodes keep theirs, and a new node gets the lowest free
+ * one. Offsets of removed nodes are reused last, because their containers may still exist.
  */
 export function assignHosts(names: readonly string[], before: Hosts): Hosts {
     const hosts = new Map(Object.entries(before));

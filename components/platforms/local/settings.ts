@@ -1,7 +1,7 @@
 import type { Keys } from "../../../config/key";
 import { wholeNumber, word } from "../../../config/values/readers";
 
-/** The config keys of platform local. */
+/** The config keys of platform `local`. */
 export const localKeys = {
     /** CIDR of the Docker network for platform `local`, /16 to /24. */
     localSubnet: {

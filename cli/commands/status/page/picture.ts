@@ -49,7 +49,7 @@ function count(number: number, what: string): string {
     return number === 1 ? what : `${number} ${what}s`;
 }
 
-/** A machine's overall health, from its most severe finding. */
+/** A machine's overall health, from its most severe problem. */
 function health(status: Status, name: string): Health {
     return healthOf(status.findings.filter(({ subject }) => subject === name));
 }

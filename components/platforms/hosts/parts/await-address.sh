@@ -3,13 +3,13 @@
 : "${ADDRESS:?}" "${ROLE:?}"
 
 await_address() {
-  # The preflight checks report a missing iproute2.
+  # Do not wait if the `ip` command is missing. The preflight checks report that later.
   if ! command -v ip >/dev/null || has_own_address >/dev/null; then
     return 0
   fi
   phase "waiting for a network interface with the address $ADDRESS"
   case $ROLE in
-  # Nothing binds to the address on these machines, so it may belong to a NAT gateway.
+  # A bastion or load balancer may be behind NAT, so it is not an error if no interface has the address.
   bastion | load-balancer)
     wait_for 120 "the address $ADDRESS" has_own_address || phase "assuming that $ADDRESS is forwarded to this machine"
     ;;

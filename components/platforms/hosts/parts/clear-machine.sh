@@ -22,8 +22,7 @@ clear_machine() {
   remove_empty "${kubelet_settings%/*}"
   systemctl daemon-reload
   remove /var/cache/pulumi-kubeadm /var/log/pulumi-kubeadm /run/pulumi-kubeadm.sums "$records"
-  # Remove this directory last. It holds the ownership file, without which the next `pulumi up` would not finish an
-  # interrupted reset.
+  # Remove the ownership file's directory last, so that the next `pulumi up` can still finish an interrupted reset.
   remove /var/lib/pulumi-kubeadm
 }
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Detects whether an existing machine is already used for something else.
 
-# Reports all findings together, before anything is changed.
+# Fails if the machine is already used for something else, and lists all the evidence. Changes nothing.
 refuse_used_machine() {
   local path name found=()
   for path in /etc/kubernetes/{kubelet.conf,manifests/*.yaml,pki/ca.crt} /var/lib/etcd/member /etc/etcd/pki; do
