@@ -155,7 +155,7 @@ export const clusterKeys = {
     dnsUpstreams: {
         type: "list of text",
         read: dnsServers,
-        absent: "the servers of each node",
+        absent: "the DNS servers of each node",
         example: "[10.0.0.2, 10.0.0.3]",
         setting: restarts.coredns,
     },
@@ -369,7 +369,7 @@ export const clusterKeys = {
         read: imageRepository,
         absent: "`registry.k8s.io`",
         example: "registry.example.com/kubernetes",
-        fixed: "names the images that running nodes depend on (registryMirrors can redirect their pulls)",
+        fixed: "determines the image names on running nodes (to pull from elsewhere, use registryMirrors)",
     },
     /**
      * Mirror URLs by registry; containerd tries them before the registry itself. See

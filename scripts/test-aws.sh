@@ -15,7 +15,7 @@ main() {
   flock --nonblock 9 || refuse "another run is still testing or cleaning up; see $RUN/log"
   if [[ -e $RUN/unfinished ]]; then
     clean_up
-    (($# > 0)) || refuse "this run only cleaned up after the previous one; run npm run test:aws again"
+    (($# > 0)) || refuse "the previous test's leftovers had to be deleted first; to start a new test, run npm run test:aws again"
   elif (($# > 0)); then
     echo "nothing to clean up: all test runs from this folder have finished"
   else

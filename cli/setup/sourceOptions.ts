@@ -10,7 +10,7 @@ export interface SourceOptions {
 export function addSourceOptions(command: Command): void {
     command
         .option("--online", "download the official Pulumi and Kubernetes")
-        .option("--offline", "build Pulumi and Kubernetes from package registries")
+        .option("--offline", "build Pulumi and Kubernetes from source instead")
         .on("option:online", () => command.setOptionValue("source", "online"))
         .on("option:offline", () => command.setOptionValue("source", "offline"));
 }

@@ -109,14 +109,14 @@ function lossRules(before: Cluster, after: Cluster): string[] {
     return [
         ...(others.length === 0 && requested.includes(only)
             ? [
-                  `${keyOf(only)}: ${only} is the only control plane and alone ` +
+                  `${keyOf(only)}: ${only} is the only control plane, so no other machine ` +
                       `${onlyMember === "" ? "holds the cluster's data" : "serves its API"}; ` +
                       "set controlPlaneNodes to 3 first, and replace it in a second update",
               ]
             : []),
         ...(otherMembers.length === 0 && requested.includes(onlyMember)
             ? [
-                  `${keyOf(onlyMember)}: ${onlyMember} is the only member of etcd and alone holds the cluster's data; ` +
+                  `${keyOf(onlyMember)}: ${onlyMember} is the only member of etcd, so no other machine holds the cluster's data; ` +
                       "set etcdNodes to 3 first, and replace it in a second update",
               ]
             : []),

@@ -91,7 +91,7 @@ function serviceAccountTokenRules(before: ClusterFacts, next: ClusterFacts): str
 function rejectedTokensMessage(flag: string, description: string, instead: readonly string[]): string {
     return (
         `apiServerExtraArgs: ${flag}: tokens of running pods are ${description}, and would be rejected; ` +
-        `write [${instead.join(", ")}], and remove the last entry after a day`
+        `write [${instead.join(", ")}], and remove the last entry after a day, when the tokens have been refreshed`
     );
 }
 

@@ -164,7 +164,7 @@ async function isWholeUpdate(
     const isWhole = pulumi.runtime.isDryRun() || ((await record.isCurrent) && (await allRan()));
     if (!isWhole) {
         await advise(
-            "this update skipped steps of the cluster, so the change is not recorded; run pulumi up without --target or --exclude to complete it",
+            "some of the cluster's resources were skipped, so the change is not recorded as complete; run pulumi up without --target or --exclude to complete it",
             component,
         );
     }

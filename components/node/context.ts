@@ -109,6 +109,7 @@ export interface NodeArgs extends JoiningArgs {
     readonly dependsOn: readonly pulumi.Resource[];
 }
 
+/** Builds the settings shared by all nodes of a cluster. */
 export function nodeContext(
     { config, platform, origin }: Pick<NodeContext, "origin"> & { config: ClusterConfig; platform: Platform },
     pki: Pki,

@@ -6,7 +6,7 @@
 # The settings file, named to sort after all others, including 99-sysctl.conf. A comment above each parameter holds its
 # original value.
 readonly settings=/etc/sysctl.d/99-zz-pulumi-kubeadm.conf
-# An obsolete file from earlier releases, which this script deletes.
+# An obsolete file from earlier releases, which the `delete` action removes.
 readonly modules=/etc/modules-load.d/pulumi-kubeadm-conntrack.conf
 
 main() {

@@ -27,7 +27,7 @@ function problems(key: string, { autoscaling, labels }: WorkerPool, platform: st
             .map(
                 (label) =>
                     `${key}: label ${label}: a kubelet may not set this label on its own node; ` +
-                    "use a domain of your own, or node.kubernetes.io",
+                    "use a label prefix of your own, or node.kubernetes.io",
             ),
     ];
 }

@@ -20,7 +20,9 @@ export function dnsRules({
         ...loops("dnsUpstreams", dnsUpstreams),
         ...Object.entries(dnsStubDomains).flatMap(([domain, servers]) =>
             `.${domain}`.endsWith(`.${dnsDomain}`)
-                ? [`dnsStubDomains: ${domain} is answered by CoreDNS itself; use a domain outside ${dnsDomain}`]
+                ? [
+                      `dnsStubDomains: ${domain} is part of the cluster's own DNS domain; use a domain outside ${dnsDomain}`,
+                  ]
                 : loops(`dnsStubDomains: ${domain}`, servers),
         ),
     ];

@@ -25,7 +25,7 @@ const managedKubeletFields: Readonly<Record<string, string>> = {
     kind: "is set automatically; leave it out",
     port: "must be the port that firewall rules and health checks expect; leave it out",
     registerNode: "must stay true for nodes to join; leave it out",
-    registerWithTaints: "is controlled by the taint keys; set controlPlaneTaints, workerTaints or the taints of a pool",
+    registerWithTaints: "cannot be set here; set controlPlaneTaints, workerTaints or the taints of a pool",
     serverTLSBootstrap:
         "makes kubelets wait for certificates that nothing approves, so logs and exec fail on every node; leave it out",
     staticPodPath: "must be the folder in which kubeadm writes the control plane manifests; leave it out",

@@ -48,7 +48,7 @@ const checks: Readonly<Record<FlagKey, Checks>> = {
         "goaway-chance": range(0, 0.02),
         "oidc-issuer-url": textThat(
             (url) => /^https:\/\/[^/@?#\s]+(\/[^?#]*)?$/i.test(url),
-            "is not an https:// URL without credentials, query and fragment",
+            "must be an https:// URL with no credentials, query or fragment",
         ),
         "service-node-port-range": textThat(isPortRange, "is not a range of ports; for example 30000-32767"),
         "storage-backend": among("etcd3"),

@@ -39,7 +39,10 @@ export function haproxyRules(config: ClusterConfig, platform: PlatformTraits): s
         ...Object.entries(lines).flatMap(([place, text]) =>
             wordsOf(text)
                 .filter(([word = ""]) => headings.includes(word))
-                .map((words) => `haproxy: ${place}: "${words.join(" ")}" begins a section; put it under sections`),
+                .map(
+                    (words) =>
+                        `haproxy: ${place}: "${words.join(" ")}" is a section header; move it to haproxy.sections`,
+                ),
         ),
         ...sectionProblems(wordsOf(sections ?? "")),
     ];
@@ -55,7 +58,10 @@ function sectionProblems(lines: readonly string[][]): string[] {
               ]),
         ...lines
             .filter(([word = "", name = ""]) => headings.includes(word) && generatedSections.includes(name))
-            .map((words) => `haproxy: sections: ${words.join(" ")} is a generated section; use another name`),
+            .map(
+                (words) =>
+                    `haproxy: sections: ${words.join(" ")} is already in the generated haproxy.cfg; use another name`,
+            ),
     ];
 }
 

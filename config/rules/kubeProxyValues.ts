@@ -54,7 +54,7 @@ function nodePortProblem(value: Json, version: string): string | undefined {
               )
             : textThat(
                   (text) => isCidr(text) || (text === "primary" && isList(value) && value.length === 1),
-                  "is not a CIDR; use CIDRs, or primary alone",
+                  "is not a CIDR; list only CIDRs, or only the keyword primary",
               );
     return check(value, version);
 }

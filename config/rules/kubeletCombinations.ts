@@ -30,7 +30,7 @@ export const kubeletCombinations: readonly Combination[] = [
         fields.has("systemCgroups") && !fields.has("cgroupRoot") && "systemCgroups needs a value for cgroupRoot",
     (fields) =>
         fields.seconds("shutdownGracePeriodCriticalPods") > fields.seconds("shutdownGracePeriod") &&
-        "shutdownGracePeriodCriticalPods is part of shutdownGracePeriod; set that to at least the same duration",
+        "shutdownGracePeriodCriticalPods must not exceed shutdownGracePeriod; raise shutdownGracePeriod",
     (fields) =>
         fields.has("shutdownGracePeriodByPodPriority") &&
         fields.seconds("shutdownGracePeriod") > 0 &&

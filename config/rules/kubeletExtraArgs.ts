@@ -89,8 +89,8 @@ function clusterFlags({ dnsDomain, allowCgroupV1 }: ClusterConfig): Record<strin
         "rotate-certificates": required(true),
         "rotate-server-certificates": required(false),
         runonce: required(false),
-        "tls-cert-file": controlledBy("tlsCertFile in the key kubelet"),
-        "tls-private-key-file": controlledBy("tlsPrivateKeyFile in the key kubelet"),
+        "tls-cert-file": controlledBy("the config key kubelet.tlsCertFile"),
+        "tls-private-key-file": controlledBy("the config key kubelet.tlsPrivateKeyFile"),
     };
 }
 
@@ -100,10 +100,10 @@ function clusterFlags({ dnsDomain, allowCgroupV1 }: ClusterConfig): Record<strin
  */
 function machineFlags({ platform, hosts, nodes, awsAddons }: ClusterConfig, node?: string): Record<string, Managed> {
     const byAws: Managed = ["conflicts with the value that platform aws sets; leave the flag out"];
-    const shared: Managed = ["would give several nodes the same ID; set it for each node in the key nodes"];
+    const shared: Managed = ["would give several nodes the same ID; set it per node, in nodes.NODE.kubeletExtraArgs"];
     return {
         "hostname-override": controlledBy(
-            "name in the key nodes",
+            "the config key nodes.NODE.name",
             platform === "aws" ? undefined : (nodes[node ?? ""]?.name ?? node),
         ),
         "node-ip": [

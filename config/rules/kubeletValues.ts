@@ -62,14 +62,14 @@ export const kubeletChecks: Checks = {
     cpuCFSQuotaPeriod: range("1ms", "1s"),
     "crashLoopBackOff.maxContainerRestartPeriod": range("1s", "5m"),
     imageMaximumGCAge: range("0s"),
-    memoryThrottlingFactor: numberThat((factor) => factor > 0 && factor <= 1, "is not above 0 and at most 1"),
+    memoryThrottlingFactor: numberThat((factor) => factor > 0 && factor <= 1, "must be above 0 and at most 1"),
     nodeStatusMaxImages: range(-1),
     oomScoreAdj: range(-1000, 1000),
     readOnlyPort: range(0, 65535),
     "tracing.samplingRatePerMillion": range(0, 1e6),
     "userNamespaces.idsPerPod": numberThat(
         (ids) => ids > 0 && ids < 2 ** 32 && ids % 65536 === 0,
-        "is not a positive 32-bit multiple of 65536",
+        "must be a positive multiple of 65536 that fits into 32 bits",
     ),
     ...forAll(
         ["shutdownGracePeriod", "shutdownGracePeriodCriticalPods"],

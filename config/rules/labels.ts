@@ -63,7 +63,7 @@ function labelProblems(key: string, labels: Labels): string[] {
 /** Rejects labels that the kubelet or this program sets. */
 function managedLabelProblem(name: string): string | undefined {
     return /^(pulumi-kubeadm\/|(beta\.)?kubernetes\.io\/(arch|os)$|kubernetes\.io\/hostname$)/.test(name)
-        ? "is set automatically and used for scheduling; use a key of your own"
+        ? "is set automatically and used for scheduling; use another label key"
         : undefined;
 }
 
@@ -83,7 +83,7 @@ function taintProblems(key: string, taints: readonly string[]): string[] {
         return [
             keyProblem(name),
             valueProblem(value),
-            effects.includes(effect) ? undefined : `"${effect}" is not an effect; use ${effects.join(", ")}`,
+            effects.includes(effect) ? undefined : `"${effect}" is not a taint effect; use ${effects.join(", ")}`,
         ]
             .filter((problem) => problem !== undefined)
             .map((problem) => `${key}: taint ${taint}: ${problem}`);

@@ -23,7 +23,7 @@ export function patchRules(config: ClusterConfig): string[] {
         const [, target, type] = patchFile.exec(file) ?? [];
         if (target === undefined) {
             return [
-                `patches: "${file}" is not target[suffix][+strategic|+merge|+json].yaml or .json, ` +
+                `patches: "${file}" must be named target[suffix][+strategic|+merge|+json].yaml or .json, ` +
                     `for example kube-apiserver0+strategic.yaml; targets are ${patchTargets.join(", ")}`,
             ];
         }

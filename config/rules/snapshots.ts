@@ -26,7 +26,7 @@ export function bucketRules(config: ClusterConfig, { hasRolesOfAws = false }: Pl
     const rules: readonly (readonly [isBroken: boolean, problem: string])[] = [
         [
             !writes && !reads && (isOwn || region !== undefined),
-            "etcdSnapshots: endpoint or region is set, but no bucket; add for example to: s3://backups/prod",
+            "etcdSnapshots: endpoint or region is set, but no bucket; set etcdSnapshots.to, for example to s3://backups/prod",
         ],
         [
             writes && login === undefined && (isOwn || !hasRolesOfAws),

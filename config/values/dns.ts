@@ -23,7 +23,7 @@ export function dnsServers(value: Json): readonly string[] {
             );
         }
         if (port === 53 && ["loopback", "unspecified"].includes(parse(address).range())) {
-            throw new Error(`${server} would be the CoreDNS pod itself; use an address that pods can reach`);
+            throw new Error(`${server} would point CoreDNS at its own pod; use an address that pods can reach`);
         }
     }
     if (servers.length > serverLimit) {
@@ -39,7 +39,7 @@ export function dnsStubDomains(value: Json): Readonly<Record<string, readonly st
         if (!isDnsSubdomain(host(domain).replaceAll("_", "a"))) {
             const hint =
                 domain === "."
-                    ? "use dnsUpstreams for all names"
+                    ? "to forward all domains, use dnsUpstreams"
                     : "for example corp.example.com, which includes its subdomains";
             throw new Error(`${JSON.stringify(domain)} is not a domain; ${hint}`);
         }

@@ -62,9 +62,7 @@ export function s3Endpoint(value: Json): string {
     const given = withoutLogin(value);
     const url = URL.parse(given.includes("://") ? given : `https://${given}`);
     if (url === null || !/^https?:$/.test(url.protocol) || url.href !== `${url.origin}/`) {
-        throw new Error(
-            `"${given}" is not the URL of a server without a path; for example https://s3.example.com:9000`,
-        );
+        throw new Error(`"${given}" must be a server URL with no path; for example https://s3.example.com:9000`);
     }
     return url.origin;
 }

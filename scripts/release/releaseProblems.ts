@@ -39,7 +39,7 @@ function tagProblems({ version, commit, taggedCommit = commit, earlierTags }: Ca
     }
     const released = earlierTags.filter((tag) => tag.startsWith("v")).map((tag) => tag.slice(1));
     const newest = released.filter(isVersion).sort(compare).at(-1) ?? version;
-    return compare(newest, version) > 0 ? [`tag: this branch has v${newest} already; choose a version above it`] : [];
+    return compare(newest, version) > 0 ? [`tag: this branch has v${newest} already; choose a higher version`] : [];
 }
 
 function contentProblems({ tracked, promised }: Candidate, packed: readonly string[]): string[] {

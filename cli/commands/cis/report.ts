@@ -25,7 +25,7 @@ interface Results {
 /** The checks that fail in every cluster, each with its reason. */
 const knownFailures: Readonly<Record<string, string>> = {
     "1.1.12":
-        "kubeadm runs etcd as root, and only root can read its data; a separate owner would give one more user access",
+        "kubeadm runs etcd as root, and only root can read its data; a dedicated etcd user would not restrict access further",
 };
 
 /** The checks that pass only if the cluster sets `hardened: true`. */

@@ -17,7 +17,7 @@ export const destroyCommand: CommandDefinition = {
     },
     errorCode: 1,
     configure: (command) => {
-        command.option("--dry-run", "only preview the destroy").option("-y, --yes", "do not ask for the stack's name");
+        command.option("--dry-run", "only preview the destroy").option("-y, --yes", "skip the confirmation prompt");
         addSourceOptions(command);
     },
     run: async (stack, command) => (await import("./main.js")).destroy(stack, command.opts<DestroyOptions>()),

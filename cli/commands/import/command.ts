@@ -10,8 +10,8 @@ export const importCommand: StandaloneCommandDefinition = {
         ["init.yaml join.yaml --json", "Convert several files, and print the result as JSON"],
     ],
     exitCodes: {
-        0: "everything was carried over, or is not needed",
-        1: "some fields were not carried over, or must be corrected",
+        0: "all relevant fields were converted",
+        1: "some fields could not be converted, or have invalid values",
         2: "the input could not be read",
     },
     errorCode: 2,

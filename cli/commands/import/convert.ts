@@ -55,7 +55,7 @@ function outcomesOf(document: SourceDocument): FieldOutcome[] {
     const { kind, fields } = document;
     const mappings = mappingsOf(document);
     return mappings === undefined
-        ? [{ field: kind, skipped: "documents of this kind have no counterpart in a stack" }]
+        ? [{ field: kind, skipped: "documents of this kind cannot be imported" }]
         : mapFields(fields, mappings, "").map((outcome) => ({ ...outcome, field: `${kind}.${outcome.field}` }));
 }
 

@@ -51,7 +51,7 @@ function skipped(reason: string): Mapping {
 
 const ownTokens = unneeded("each node gets its own short-lived bootstrap token");
 const ownKeys = unneeded("the stack creates the CAs and sends them to the control planes");
-const ownTimeouts = unneeded("each step has its own timeout");
+const ownTimeouts = unneeded("pulumi-kubeadm sets its own timeouts");
 const nodeAddress = skipped('is the machine\'s address; on platform hosts, set it in the "hosts" key');
 const imageTag = skipped("is determined by kubernetesVersion");
 const imageRepository = skipped("cannot be set for one image; use imageRepository or registryMirrors");

@@ -3,9 +3,9 @@ import type { GivenOptions } from "./options";
 
 export const mirrorCommand: CommandDefinition = {
     name: "mirror",
-    summary: "fill and check the mirrors of a closed network",
+    summary: "fill and check the file and image mirrors for an air-gapped cluster",
     description:
-        "Adds the files and images of the configured versions to the stack's mirrors, then checks the mirrors. skopeo pushes each image to the first of its registryMirrors.",
+        "Adds the files and images of the configured versions to the stack's mirrors, then checks the mirrors. Images are pushed with skopeo, to the first mirror that registryMirrors lists for their registry.",
     examples: [
         ["--into /srv/www/mirror", "Add missing files and images"],
         ["--check", "Only list what is missing"],

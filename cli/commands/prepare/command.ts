@@ -6,7 +6,7 @@ import type { PrepareOptions } from "./main";
 /** A hidden command, used by the test and benchmark runners and by scripts/download-mirror.sh. */
 export const prepareCommand: CommandDefinition = {
     name: "prepare",
-    summary: "prepare this computer, then run a program",
+    summary: "install missing tools, then run a program",
     description:
         "Installs what `up` would install for the stack, then runs a program with that Pulumi CLI first on PATH. " +
         "Does not change the stack.",
@@ -21,13 +21,13 @@ export const prepareCommand: CommandDefinition = {
         addSourceOptions(command);
         command
             .argument("[program...]", "the program and its arguments, after --")
-            .option("--kubernetes <version...>", "also prepare local machines for these versions")
+            .option("--kubernetes <version...>", "also fetch these Kubernetes versions for local clusters")
             .option("--plugins-on-path", "put the plugins of an offline build on PATH")
             .addOption(
-                new Option("--list-software <architecture>", "only list the software of a mirror").choices([
-                    "amd64",
-                    "arm64",
-                ]),
+                new Option(
+                    "--list-software <architecture>",
+                    "only list the files and images that a mirror needs",
+                ).choices(["amd64", "arm64"]),
             );
     },
     async run(stack, command) {

@@ -15,7 +15,7 @@ export const reviewCommand: CommandDefinition = {
     exitCodes: {
         0: "the update can be applied",
         1: "the update is refused, or differs from the saved review given with --against",
-        2: "no review could be made",
+        2: "the review failed",
     },
     errorCode: 2,
     selectsCluster: true,

@@ -18,7 +18,7 @@ export const statusCommand: CommandDefinition = {
         command
             .option("--json", "print only JSON")
             .option("--certificate-days <days>", "report certificates that expire sooner than this", "30")
-            .addOption(new Option("--server <url>", "the API server, instead of the kubeconfig's").hideHelp());
+            .addOption(new Option("--server <url>", "override the kubeconfig's API server URL").hideHelp());
     },
     async run(stack, command) {
         const options = readOptions(command.opts());

@@ -16,7 +16,7 @@ export const driftRule: Rule = ({ machines }, seen) =>
                     severity: "note",
                     section: "drift",
                     subject,
-                    what: "has no recorded checksums of its managed files",
+                    what: "cannot be checked for drift, because no file checksums are saved on it",
                     repair: "npm start records the checksums the next time it reconfigures this machine",
                 },
             ];

@@ -25,7 +25,7 @@ export async function fetchSnapshot({ url, access, key, backups }: FetchSnapshot
         const newest = (await listSnapshots(url, access)).at(-1);
         const there =
             newest === undefined
-                ? "nor is it a folder with snapshots"
+                ? "no snapshots were found under it either"
                 : `the newest snapshot in this folder is ${newest.url}`;
         throw new Error(`the URL is not a snapshot; ${there}`);
     }

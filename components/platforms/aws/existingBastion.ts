@@ -17,7 +17,7 @@ export function existingBastion(
     opts: pulumi.CustomResourceOptions,
 ): Machine {
     if (awsBastion === undefined) {
-        throw new Error("the configuration names no bastion");
+        throw new Error("awsBastion is not set");
     }
     const { host, user, hostKey } = awsBastion;
     const connection: Connection = { host, user, hostKey, privateKey };

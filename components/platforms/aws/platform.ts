@@ -39,7 +39,7 @@ export interface AwsPlatformArgs {
     readonly origin: string;
     /** Whether a node's replacement instance is created before the old one is deleted. */
     readonly surges: boolean;
-    /** An empty Pulumi resource that the nodes depend on. It is replaced when etcd is restored from a snapshot. */
+    /** A marker resource that the nodes depend on. It is replaced when etcd is restored from a snapshot. */
     readonly data: pulumi.Resource;
 }
 

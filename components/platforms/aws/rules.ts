@@ -156,7 +156,7 @@ function accessRules(config: ClusterConfig): string[] {
     return [
         ...(cidrs.length === 0 && entryPoints.length > 0
             ? [
-                  `awsAllowedCidrs: nobody could reach ${entryPoints.join(" and ")}; list the CIDRs that you connect from, for example [203.0.113.7/32]`,
+                  `awsAllowedCidrs: is empty, so nobody could reach ${entryPoints.join(" and ")}; list the CIDRs that you connect from, for example [203.0.113.7/32]`,
               ]
             : []),
         ...cidrs

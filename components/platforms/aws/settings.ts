@@ -179,6 +179,6 @@ export const awsKeys = {
         read: (value) => textList(value).map((name) => oneOf(["cloud-controller", "ecr", "ebs-csi"])(name)),
         default: [],
         example: "[cloud-controller, ecr, ebs-csi]",
-        fixed: "sets kubelet flags that must be present from the first start",
+        fixed: "sets kubelet flags that a node needs when it first joins",
     },
 } as const satisfies Keys;

@@ -66,7 +66,7 @@ export interface HostsPlatformArgs {
     readonly overAdmin: boolean;
     /** Identifies the last etcd restore; empty if there was none. */
     readonly origin: string;
-    /** An empty Pulumi resource that the machines depend on. It is replaced when etcd is restored from a snapshot. */
+    /** A marker resource that the machines depend on. It is replaced when etcd is restored from a snapshot. */
     readonly data: pulumi.Resource;
     /** Prefix for the machines' resource names. @default none */
     readonly prefix?: string;

@@ -26,7 +26,7 @@ describe("DNS forwarding", () => {
     const refused: [Record<string, unknown>, RegExp][] = [
         [{ dnsUpstreams: ["dns.test"] }, /is not an IP address/],
         [{ dnsUpstreams: ["10.0.0.1:70000"] }, /is not an IP address/],
-        [{ dnsUpstreams: ["127.0.0.53"] }, /CoreDNS pod itself/],
+        [{ dnsUpstreams: ["127.0.0.53"] }, /point CoreDNS at its own pod/],
         [{ dnsUpstreams: ["10.96.0.10:53"] }, /would loop/],
         [{ dnsUpstreams: Array.from({ length: 16 }, (_, n) => `10.0.1.${n}`) }, /at most 15/],
         [{ dnsStubDomains: { ".": "10.0.0.1" } }, /use dnsUpstreams/],

@@ -80,7 +80,7 @@ describe("replacing a node's machine", () => {
         `hosts: ${machine} cannot be replaced, or change its SSH login, in an update that removes nodes (worker-1), ` +
         "because the removal runs on that machine; change that machine first, and the nodes in a second update";
     const only =
-        "replace: control-plane-1 is the only control plane and alone holds the cluster's data; " +
+        "replace: control-plane-1 is the only control plane, so no other machine holds the cluster's data; " +
         "set controlPlaneNodes to 3 first, and replace it in a second update";
     const all = { "control-plane-1": 1, "control-plane-2": 1, "control-plane-3": 1 };
     const cases: {
@@ -125,7 +125,7 @@ describe("replacing a node's machine", () => {
             from: external(["etcd-1"]),
             to: external(["etcd-1"], { "etcd-1": 1 }),
             expected: [
-                "replace: etcd-1 is the only member of etcd and alone holds the cluster's data; " +
+                "replace: etcd-1 is the only member of etcd, so no other machine holds the cluster's data; " +
                     "set etcdNodes to 3 first, and replace it in a second update",
             ],
         },
@@ -226,7 +226,7 @@ describe("replacing a node's machine", () => {
             from: { ...external(["etcd-1"]), machines: { "etcd-1": "10.0.0.31 key" } },
             to: { ...external(["etcd-1"]), machines: { "etcd-1": "10.0.0.32 key" } },
             expected: [
-                "hosts: etcd-1 is the only member of etcd and alone holds the cluster's data; " +
+                "hosts: etcd-1 is the only member of etcd, so no other machine holds the cluster's data; " +
                     "set etcdNodes to 3 first, and replace it in a second update",
             ],
         },

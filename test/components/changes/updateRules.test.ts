@@ -214,7 +214,7 @@ describe("a change is refused when", () => {
             expected:
                 "apiServerExtraArgs: service-account-issuer: tokens of running pods are issued by " +
                 "https://kubernetes.default.svc.cluster.local, and would be rejected; " +
-                "write [https://new, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day",
+                "write [https://new, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
         },
         {
             title: "tokens of running pods would be for somebody else",
@@ -222,7 +222,7 @@ describe("a change is refused when", () => {
             expected:
                 "apiServerExtraArgs: api-audiences: tokens of running pods are issued for " +
                 "https://kubernetes.default.svc.cluster.local, and would be rejected; " +
-                "write [sts.amazonaws.com, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day",
+                "write [sts.amazonaws.com, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
         },
         {
             title: "etcd moves to machines of its own",
@@ -303,7 +303,7 @@ describe("a change is refused when", () => {
         const withAddons = (names: string): ClusterFacts => clusterOf({ ...aws, awsAddons: names });
 
         assert.deepEqual(validateUpdate(onAws, withAddons('["ecr"]')), [
-            `awsAddons: none cannot become ecr, because this key sets kubelet flags that must be present from the first start; ${apart}`,
+            `awsAddons: none cannot become ecr, because this key sets kubelet flags that a node needs when it first joins; ${apart}`,
         ]);
         assert.deepEqual(validateUpdate(withAddons('["ecr"]'), withAddons('["ebs-csi","ecr"]')), []);
         assert.deepEqual(validateUpdate(withAddons('["ebs-csi"]'), onAws), []);

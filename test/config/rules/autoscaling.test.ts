@@ -65,7 +65,7 @@ describe("a pool whose instances join by themselves", () => {
             pool: { ...batch, labels: { "topology.kubernetes.io/zone": "here", "node.kubernetes.io/tier": "a" } },
             problem:
                 `${key}: label topology.kubernetes.io/zone: a kubelet may not set this label on its own node; ` +
-                "use a domain of your own, or node.kubernetes.io",
+                "use a label prefix of your own, or node.kubernetes.io",
         },
     ];
 

@@ -29,7 +29,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
                 "kubelet: port must be the port that firewall rules and health checks expect; leave it out",
                 "kubelet: healthzPort must be the port on which kubeadm checks kubelet health; leave it out",
                 "kubelet: address would give all nodes the same address; leave it out",
-                "workerPools: gpu: kubelet: registerWithTaints is controlled by the taint keys; " +
+                "workerPools: gpu: kubelet: registerWithTaints cannot be set here; " +
                     "set controlPlaneTaints, workerTaints or the taints of a pool",
             ],
         },

@@ -28,7 +28,7 @@ describe("haproxy", () => {
         {
             title: "a line that ends its section",
             given: { defaults: "timeout client 1h\n\nfrontend metrics" },
-            expected: 'haproxy: defaults: "frontend metrics" begins a section; put it under sections',
+            expected: 'haproxy: defaults: "frontend metrics" is a section header; move it to haproxy.sections',
         },
         {
             title: "lines in no section",
@@ -39,7 +39,8 @@ describe("haproxy", () => {
         {
             title: "a section of the program",
             given: { sections: "backend control-planes\n    balance first" },
-            expected: "haproxy: sections: backend control-planes is a generated section; use another name",
+            expected:
+                "haproxy: sections: backend control-planes is already in the generated haproxy.cfg; use another name",
         },
     ];
 

@@ -21,7 +21,7 @@ describe("labels and taints", () => {
                 "controlPlaneLabels: label kubernetes.io/hostname",
                 "workerLabels: label kubernetes.io/os",
                 "workerLabels: label pulumi-kubeadm/pool",
-            ].map((label) => `${label}: is set automatically and used for scheduling; use a key of your own`),
+            ].map((label) => `${label}: is set automatically and used for scheduling; use another label key`),
         },
         {
             title: "a label's value has a space",
@@ -48,7 +48,7 @@ describe("labels and taints", () => {
             title: "a taint's effect is unknown",
             given: { workerTaints: ["dedicated=gpu:NoRun"] },
             expected: [
-                'workerTaints: taint dedicated=gpu:NoRun: "NoRun" is not an effect; ' +
+                'workerTaints: taint dedicated=gpu:NoRun: "NoRun" is not a taint effect; ' +
                     "use NoSchedule, PreferNoSchedule, NoExecute",
             ],
         },

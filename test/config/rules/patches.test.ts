@@ -7,7 +7,7 @@ describe("patches", () => {
             title: "kubeadm would not see a patch",
             given: { patches: { "apiserver.yaml": "spec: {}" } },
             expected: [
-                'patches: "apiserver.yaml" is not target[suffix][+strategic|+merge|+json].yaml or .json, for example ' +
+                'patches: "apiserver.yaml" must be named target[suffix][+strategic|+merge|+json].yaml or .json, for example ' +
                     "kube-apiserver0+strategic.yaml; targets are kube-apiserver, kube-controller-manager, " +
                     "kube-scheduler, etcd, kubeletconfiguration, corednsdeployment, kubeproxydaemonset",
             ],

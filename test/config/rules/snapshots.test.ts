@@ -74,10 +74,7 @@ describe("snapshots in S3", () => {
         [at({ to: "backups/prod" }), 'etcdSnapshots: to: "backups/prod" is not an s3:// URL with a valid bucket name'],
         [at({ to: "s3://backups/*" }), 'etcdSnapshots: to: "s3://backups/*" has an invalid path'],
         [{ restoreFrom: "s3://backups/../a" }, 'restoreFrom: "s3://backups/../a" has an invalid path'],
-        [
-            at({ endpoint: "s3.example.com/a" }),
-            'etcdSnapshots: endpoint: "s3.example.com/a" is not the URL of a server',
-        ],
+        [at({ endpoint: "s3.example.com/a" }), 'etcdSnapshots: endpoint: "s3.example.com/a" must be a server URL'],
         [at({ endpoint: "https://a:hidden@s3.example.com" }), "etcdSnapshots: endpoint: the URL contains an @"],
         [at({ region: "eu west" }), 'etcdSnapshots: region: "eu west" is not a valid region name'],
         [at({ ca: "ca.pem" }), "etcdSnapshots: ca: found no -----BEGIN CERTIFICATE-----"],

@@ -42,7 +42,7 @@ describe("settings with which a component would not work", () => {
             'cpu: "1\\u00a0" is not a quantity',
         ],
         [{ kubelet: { cpuManagerPolicy: "static" }, ...pool({}) }, "cpuManagerPolicy: static needs reserved CPU"],
-        [{ kubelet: { shutdownGracePeriodCriticalPods: "30s" } }, "is part of shutdownGracePeriod"],
+        [{ kubelet: { shutdownGracePeriodCriticalPods: "30s" } }, "must not exceed shutdownGracePeriod"],
         [
             { apiServerExtraArgs: { "oidc-issuer-url": "https://id.test" } },
             "oidc-issuer-url needs a value for oidc-client-id",

@@ -38,12 +38,12 @@ describe("a release", () => {
         {
             title: "a higher version before it",
             given: { earlierTags: ["v1.10.0", "v1.3.0"] },
-            expected: "tag: this branch has v1.10.0 already; choose a version above it",
+            expected: "tag: this branch has v1.10.0 already; choose a higher version",
         },
         {
             title: "a later candidate before it",
             given: { version: "1.2.0-rc.2", earlierTags: ["v1.2.0-rc.10"] },
-            expected: "tag: this branch has v1.2.0-rc.10 already; choose a version above it",
+            expected: "tag: this branch has v1.2.0-rc.10 already; choose a higher version",
         },
         {
             title: "changes that are not committed",

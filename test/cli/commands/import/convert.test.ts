@@ -80,7 +80,7 @@ describe("importing a kubeadm configuration", () => {
         [`${cluster}apiServer: {extraArgs: x}`, "ClusterConfiguration.apiServer.extraArgs", /is not a map/],
         [`${init}localAPIEndpoint: {bindPort: 443}`, "InitConfiguration.localAPIEndpoint.bindPort", /always 6443/],
         [`${init}skipPhases: [addon/coredns]`, "InitConfiguration.skipPhases.addon/coredns", /cannot be skipped/],
-        [`${cluster}---\napiVersion: audit.k8s.io/v1\nkind: Policy`, "Policy", /no counterpart/],
+        [`${cluster}---\napiVersion: audit.k8s.io/v1\nkind: Policy`, "Policy", /cannot be imported/],
         [
             `${cluster}networking: {dnsDomain: a.local}\n${kubelet}clusterDomain: b.local`,
             "KubeletConfiguration.clusterDomain",

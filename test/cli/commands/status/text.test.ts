@@ -76,7 +76,7 @@ COULD NOT BE CHECKED
       inspect the file with openssl x509 -text -in FILE
 
 GOOD TO KNOW
-  worker-1: has no recorded checksums of its managed files
+  worker-1: cannot be checked for drift, because no file checksums are saved on it
       npm start records the checksums the next time it reconfigures this machine
 `,
         );

@@ -43,7 +43,7 @@ describe("the keys of platform aws", () => {
             given: { awsZones: [], awsAllowedCidrs: [] },
             expected: [
                 "awsZones: platform aws needs 2 or 3 availability zones; for example [eu-central-1a, eu-central-1b, eu-central-1c]",
-                "awsAllowedCidrs: nobody could reach the bastion; list the CIDRs that you connect from, for example [203.0.113.7/32]",
+                "awsAllowedCidrs: is empty, so nobody could reach the bastion; list the CIDRs that you connect from, for example [203.0.113.7/32]",
             ],
         },
         {
@@ -210,7 +210,7 @@ describe("the keys of platform aws", () => {
                 awsPublicEndpoint: true,
             },
             expected: [
-                "awsAllowedCidrs: nobody could reach the public endpoint; list the CIDRs that you connect from, for example [203.0.113.7/32]",
+                "awsAllowedCidrs: is empty, so nobody could reach the public endpoint; list the CIDRs that you connect from, for example [203.0.113.7/32]",
             ],
         },
         {
