@@ -7,7 +7,7 @@ main() {
   local identity name config=/etc/kubernetes/admin.conf marked
   # systemd sets no HOME, so kubectl needs an explicit cache directory.
   export KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl
-  # Skip the check until this machine has joined: the Node object may still belong to the machine that it replaces.
+  # Until this machine has joined, the Node may still carry the annotation of its predecessor.
   [[ -e /etc/kubernetes/pulumi-kubeadm/member ]] || return 0
   { read -r && read -r identity && read -r name; } </var/lib/pulumi-kubeadm/machine-of || return 0
   name=$(cat /etc/kubernetes/pulumi-kubeadm/node-name 2>/dev/null || echo "$name")
