@@ -50,8 +50,12 @@ export async function runLocally(text: string, { signal, onLine }: RunOptions): 
         return lines;
     });
     const kill = (): void => {
-        if (child.pid !== undefined && child.exitCode === null && child.signalCode === null) {
-            process.kill(-child.pid);
+        try {
+            if (child.pid !== undefined) {
+                process.kill(-child.pid);
+            }
+        } catch {
+            // All processes of the group have already exited.
         }
     };
     signal.addEventListener("abort", kill);
