@@ -3,7 +3,7 @@
  * function's name over a Unix socket and prints the result. Both files are private and exist only during `pulumi up`.
  */
 import { createHash } from "node:crypto";
-import { existsSync, lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
@@ -75,9 +75,13 @@ export class StepServer {
             process.off("exit", close);
             server.close();
             rmSync(folder, { recursive: true, force: true });
-            // If this program outlived its engine, the launcher may already belong to the next update.
-            if (existsSync(launcher) && readFileSync(launcher, "utf8") === text) {
-                rmSync(launcher, { force: true });
+            try {
+                // If this program outlived its engine, the launcher may already belong to the next update.
+                if (readFileSync(launcher, "utf8") === text) {
+                    rmSync(launcher);
+                }
+            } catch {
+                // That update has already removed it.
             }
         };
         process.on("exit", close);
