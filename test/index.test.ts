@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { text as readAll } from "node:stream/consumers";
 import * as pulumi from "@pulumi/pulumi";
 import program from "../index";
-import { clusterOutputs, withoutTurns } from "./support/clusterOutputs";
+import { clusterOutputs } from "./support/clusterOutputs";
 import type { ClusterFacts } from "../components/changes/clusterFacts";
 import { type MockPulumi, mockPulumi, valueOf } from "./support/mockPulumi";
 import { savedKeys } from "./support/savedKeys";
@@ -131,6 +131,22 @@ describe("the program", () => {
         assert.ok(String(inputs.stdin).includes(`\nRENEWAL='${String(day)}'\n`));
     });
 
+    it("keeps the issue date of the workers' certificates until they are due, and rolls out a new one", async () => {
+        await stack({ controlPlaneNodes: "1" });
+        const facts = await lastFacts();
+        const update = async (workerCertificatesIssued: string) => {
+            const engine = await stack({ controlPlaneNodes: "1" }, { facts: { ...facts, workerCertificatesIssued } });
+            const isKept = (await lastFacts()).workerCertificatesIssued === workerCertificatesIssued;
+            return { isKept, revisions: (await engine.resource("worker-rollout")).inputs.stdin };
+        };
+
+        const recent = await update(new Date(Date.now() - 7 * 86_400_000).toISOString().slice(0, 10));
+        const due = await update("2020-01-01");
+
+        assert.deepEqual([recent.isKept, due.isKept], [true, false]);
+        assert.notEqual(due.revisions, recent.revisions);
+    });
+
     it("admits nodes again until an update is completed, and then leaves it at that", async () => {
         const first = await stack({ controlPlaneNodes: "1" });
         const facts = await lastFacts();
@@ -149,11 +165,11 @@ describe("the program", () => {
         await stack({ controlPlaneNodes: "1" });
         const facts = await lastFacts();
 
-        const engine = await stack({ controlPlaneNodes: "1" }, { facts }, withoutTurns);
+        const engine = await stack({ controlPlaneNodes: "1" }, { facts });
         await program();
 
-        const { options } = await engine.resource("worker-2-drain");
-        assert.ok(options.dependsOn.some((urn) => urn.endsWith("::worker-1-membership")));
+        const { options } = await engine.resource("worker-rollout");
+        assert.ok(options.dependsOn.some((urn) => urn.endsWith("::control-plane-1-membership")));
     });
 
     it("gives what is put into replace another machine, and not a second time", async () => {
@@ -212,8 +228,7 @@ describe("the program", () => {
         const { hosts } = await lastFacts();
 
         assert.deepEqual(hosts, { "gpu-1": 40, "big-1": 41 });
-        const machines = (await engine.resources()).filter(({ type }) => type.endsWith(":LocalMachine"));
-        assert.equal(machines.find(({ name }) => name === "machines-gpu-1")?.inputs.address, "172.30.0.40");
+        assert.deepEqual((await engine.resource("machines-gpu-1")).inputs.triggers, ["172.30.0.40", ""]);
     });
 
     it("refuses a change before it registers anything", async () => {
@@ -250,13 +265,9 @@ async function lastFacts(): Promise<ClusterFacts> {
 }
 
 /** A stack with this configuration, whose last update gave these outputs. */
-async function stack(
-    config: Record<string, string>,
-    outputs: Record<string, unknown> = {},
-    ofResources = clusterOutputs,
-): Promise<MockPulumi> {
+async function stack(config: Record<string, string>, outputs: Record<string, unknown> = {}): Promise<MockPulumi> {
     const engine = await mockPulumi({
-        outputs: ofResources,
+        outputs: clusterOutputs,
         results: ({ token, inputs }) => {
             if (token === "pulumi:pulumi:readStackResourceOutputs") {
                 return { outputs: savedKeys("stack") };

@@ -16,8 +16,3 @@ export function clusterOutputs(resource: runtime.MockResourceArgs): Record<strin
             return tlsOutputs(resource);
     }
 }
-
-/** The same where no settle and no membership ends well, so that each is a dependency of the worker that waits for it. */
-export function withoutTurns(resource: runtime.MockResourceArgs): Record<string, unknown> {
-    return /-(settle|membership)$/.test(resource.name) ? {} : clusterOutputs(resource);
-}

@@ -6,14 +6,15 @@ import { numberedNodes } from "../../config/pools";
 import { clusterOutputs } from "./clusterOutputs";
 import { configOf } from "./configOf";
 import { firstUpdate, newData } from "./firstUpdate";
-import { type MockPulumi, mockPulumi } from "./mockPulumi";
+import { type MockPulumi, mockPulumi, type MockPulumiArgs } from "./mockPulumi";
 
 /** The cluster `dev` under mocks: one control plane and one worker in their first update, unless the arguments differ. */
 export async function mockCluster(
     given: Record<string, unknown>,
     args: Partial<ClusterArgs> = {},
+    outputs: MockPulumiArgs["outputs"] = clusterOutputs,
 ): Promise<MockPulumi> {
-    const engine = await mockPulumi({ outputs: clusterOutputs });
+    const engine = await mockPulumi({ outputs });
     const config = configOf({ controlPlaneNodes: 1, workerNodes: 1, ...given });
     const data = newData();
     const hosts = platforms[config.platform].assignHosts(numberedNodes(config), {});
@@ -26,7 +27,7 @@ export async function mockCluster(
 export async function stepsBefore(engine: MockPulumi, step: string): Promise<string[]> {
     const { options } = await engine.resource(step);
     return options.dependsOn
-        .filter((urn) => urn.includes("command:remote:Command"))
+        .filter((urn) => /command:remote:Command|:Node\$command:local:Command/.test(urn))
         .map((urn) => urn.slice(urn.lastIndexOf("::") + 2))
         .sort();
 }

@@ -39,6 +39,8 @@ export interface MockPulumiArgs {
 
 /** The engine as tests see it. */
 export interface MockPulumi {
+    /** What `pulumi.runtime.getMonitor` returns while these mocks are in place. */
+    readonly monitor: object;
     /** Waits until the program is quiet, and gives what it registered, sorted by name. */
     resources(): Promise<readonly RegisteredResource[]>;
     /** The one resource of this name. */
@@ -81,7 +83,7 @@ export async function mockPulumi(args: MockPulumiArgs = {}): Promise<MockPulumi>
         }
         return found[0];
     };
-    return { resources, resource };
+    return { monitor: internals.getMonitor(), resources, resource };
 }
 
 /** The value of an output. Unlike `apply`, it rejects when the output failed. */

@@ -14,16 +14,13 @@ describe("Cilium", () => {
         const addons = (await engine.resources()).filter(({ type }) => type === "kubeadm:index:Addon");
         assert.deepEqual(addons.map(({ name }) => name).sort(), ["cilium", "metrics-server"]);
         assert.ok((await stepsBefore(engine, "worker-1-admit")).includes("cilium-install"));
-        assert.ok((await stepsBefore(engine, "cilium-rollout")).includes("worker-1-membership"));
+        assert.ok((await stepsBefore(engine, "cilium-rollout")).includes("worker-rollout"));
     });
 
     it("is updated after all nodes in an existing cluster", async () => {
         const engine = await mockCluster({}, { config, knownNodes: ["control-plane-1", "worker-1"] });
 
-        assert.deepEqual(await stepsBefore(engine, "cilium-install"), [
-            "control-plane-1-membership",
-            "worker-1-membership",
-        ]);
+        assert.deepEqual(await stepsBefore(engine, "cilium-install"), ["control-plane-1-membership", "worker-rollout"]);
     });
 
     it("needs Helm in the mirror for each architecture, and the chart once", () => {

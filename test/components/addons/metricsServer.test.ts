@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mockCluster, stepsBefore } from "../../support/mockCluster";
 
 const nodes = ["control-plane-1", "worker-1"];
-const members = nodes.map((node) => `${node}-membership`);
+const members = ["control-plane-1-membership", "worker-rollout"];
 
 describe("MetricsServer", () => {
     it("starts while the nodes of a new cluster join, and registers its API when all have joined", async () => {

@@ -83,7 +83,7 @@ describe("the addon network-policies", () => {
 
         assert.deepEqual(await stepsBefore(engine, "network-policies-apply"), [
             "control-plane-1-membership",
-            "worker-1-membership",
+            "worker-rollout",
         ]);
     });
 });

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { renewals } from "../../../components/changes/renewals";
+import { issueDate, renewals } from "../../../components/changes/renewals";
 
 describe("certificates are", () => {
     const today = "2026-11-21";
@@ -49,6 +49,22 @@ describe("certificates are", () => {
     for (const { title, before, expiries, expected } of cases) {
         it(title, () => {
             assert.deepEqual(renewals(before ?? {}, expiries, { today, days: 90 }), expected);
+        });
+    }
+});
+
+describe("the issue date of the workers' certificates", () => {
+    for (const [title, before, today, days, expected] of [
+        ["starts today", undefined, "2026-01-01", 30, "2026-01-01"],
+        ["stays while 31 days are left", "2026-01-01", "2026-12-01", 30, "2026-01-01"],
+        ["moves when 30 days are left", "2026-01-01", "2026-12-02", 30, "2026-12-02"],
+        ["follows renewCertificatesBefore", "2026-01-01", "2026-11-02", 60, "2026-11-02"],
+        ["moves after they have expired", "2026-01-01", "2028-01-01", 30, "2028-01-01"],
+        ["stays on a computer whose clock is behind", "2026-01-02", "2026-01-01", 30, "2026-01-02"],
+        ["moves if it is unreadable", "never", "2026-01-01", 30, "2026-01-01"],
+    ] as const) {
+        it(title, () => {
+            assert.equal(issueDate(before, { today, days }), expected);
         });
     }
 });

@@ -9,15 +9,19 @@ import type { ClusterArgs } from "../../../components/cluster/clusterArgs";
 import { servingPatch } from "../../../components/node/serving";
 import { endpointForNodes } from "../../../components/platforms/platforms";
 import { createLocalPlatform } from "../../../components/platforms/local/platform";
+import { deriveHostKey } from "../../../components/platforms/local/hostKey";
 import { neverRestored } from "../../../components/changes/restores";
 import { caCertificate, caCertificateHash } from "../../support/caCertificate";
-import { withoutTurns, clusterOutputs, tokenText } from "../../support/clusterOutputs";
+import { clusterOutputs, tokenText } from "../../support/clusterOutputs";
 import { configOf } from "../../support/configOf";
 import { firstUpdate, newData } from "../../support/firstUpdate";
 import { type MockPulumi, mockPulumi, type RegisteredResource, valueOf } from "../../support/mockPulumi";
+import { allSteps, scriptOf, stepOf } from "../../support/steps";
 
 const controlPlanes = ["control-plane-1", "control-plane-2", "control-plane-3"];
-const nodes = [...controlPlanes, "worker-1", "worker-2"];
+const workers = ["worker-1", "worker-2"];
+const nodes = [...controlPlanes, ...workers];
+const workerCommands = ["admit", "join", "prepare"];
 const steps = ["admit", "drain", "join", "membership", "prepare", "settle"];
 
 describe("Cluster", () => {
@@ -39,6 +43,7 @@ describe("Cluster", () => {
                 "remote dev-init",
                 "remote dev-kubectl",
                 "remote dev-upgrade-gate",
+                "remote dev-worker-scripts",
             ],
             "dev-load-balancer": ["remote dev-load-balancer-haproxy"],
             flannel: ["remote flannel-apply"],
@@ -59,6 +64,7 @@ describe("Cluster", () => {
             machines: [
                 "LocalMachine machines-control-plane-1",
                 "LocalMachine machines-load-balancer",
+                "LocalMachine machines-workers",
                 "PrivateKey machines-login",
                 "local machines-network",
             ],
@@ -78,7 +84,8 @@ describe("Cluster", () => {
             "Addon metrics-server",
             "Addon network-policies",
             "LoadBalancer dev-load-balancer",
-            ...nodes.map((node) => `Node ${node}`),
+            ...controlPlanes.map((node) => `Node ${node}`),
+            "Node worker-pool",
             "Pki dev-pki",
             "RandomId dev-evictions",
             "remote dev-declare",
@@ -86,10 +93,11 @@ describe("Cluster", () => {
             "remote dev-init",
             "remote dev-kubectl",
             "remote dev-upgrade-gate",
+            "remote dev-worker-scripts",
         ]);
         assert.deepEqual(
-            nodes.map((node) => tree[node]),
-            nodes.map((node) => [
+            controlPlanes.map((node) => tree[node]),
+            controlPlanes.map((node) => [
                 `CertRequest ${node}-kubelet-request`,
                 `LocallySignedCert ${node}-kubelet`,
                 `PrivateKey ${node}-kubelet-key`,
@@ -98,9 +106,15 @@ describe("Cluster", () => {
             ]),
         );
         assert.deepEqual(
-            nodes.map((node) => tree[`machines-${node}`]),
-            nodes.map((node) => [`PrivateKey machines-${node}-host-key`, `local machines-${node}`]),
+            controlPlanes.map((node) => tree[`machines-${node}`]),
+            controlPlanes.map((node) => [`PrivateKey machines-${node}-host-key`, `local machines-${node}`]),
         );
+        assert.deepEqual(tree["worker-pool"], [
+            ...workers.map((node) => `local ${node}-prepare`),
+            "local worker-rollout",
+            ...workers.flatMap((node) => [`remote ${node}-admit`, `remote ${node}-join`]),
+        ]);
+        assert.deepEqual(tree["machines-workers"], ["local machines-worker-1", "local machines-worker-2"]);
     });
 
     it("has no network addon when the user installs a network plugin", async () => {
@@ -159,8 +173,29 @@ describe("the steps of a Cluster", () => {
         const steps = ["dev-declare", "dev-init", "dev-kubectl", "dev-load-balancer-haproxy", "flannel-apply"];
         assert.deepEqual(
             dependencies.map((names) => names.filter(isStep)),
-            nodes.map((node) => [...(node.startsWith("control-plane-") ? [`${node}-prepare`] : []), ...steps]),
+            [
+                ...controlPlanes.map((node) => [`${node}-prepare`, ...steps]),
+                ...workers.map(() => ["dev-declare", "dev-worker-scripts", "flannel-apply"]),
+            ],
         );
+        assert.deepEqual((await dependenciesOf("dev-declare")).filter(isStep), [
+            "dev-init",
+            "dev-kubectl",
+            "dev-load-balancer-haproxy",
+        ]);
+    });
+
+    it("remove a worker before its machine and the admin machine are deleted", async () => {
+        assert.deepEqual((await dependenciesOf("worker-1-admit")).filter(isMachine), [
+            "machines-load-balancer",
+            "machines-worker-1",
+        ]);
+    });
+
+    it("store the workers' script again on a new admin machine", async () => {
+        assert.deepEqual((await engine.resource("dev-worker-scripts")).inputs.triggers, [
+            "stdout of machines-load-balancer",
+        ]);
     });
 
     it("join a node after its own preparation and admission, and wait for no other node", async () => {
@@ -175,14 +210,15 @@ describe("the steps of a Cluster", () => {
     it("settle each node of a new cluster when it has joined", async () => {
         assert.deepEqual(
             await stepsBefore("drain"),
-            nodes.map((node) => ["dev-upgrade-gate", `${node}-join`].sort()),
+            controlPlanes.map((node) => ["dev-upgrade-gate", `${node}-join`].sort()),
         );
+        assert.deepEqual(await dependenciesOf("worker-rollout"), ["dev-upgrade-gate"]);
     });
 
     it("settle a node after its drain", async () => {
         assert.deepEqual(
             await stepsBefore("settle"),
-            nodes.map((node) => [`${node}-drain`]),
+            controlPlanes.map((node) => [`${node}-drain`]),
         );
     });
 
@@ -193,7 +229,7 @@ describe("the steps of a Cluster", () => {
     });
 
     it("run membership after settle in a new cluster, and let only the DNS check and the metrics API wait for it", async () => {
-        const dependencies = await Promise.all(nodes.map((node) => dependenciesOf(`${node}-membership`)));
+        const dependencies = await Promise.all(controlPlanes.map((node) => dependenciesOf(`${node}-membership`)));
         const others = (await engine.resources()).filter(
             ({ name }) => !["dev-dns", "metrics-server-serve"].includes(name),
         );
@@ -201,16 +237,16 @@ describe("the steps of a Cluster", () => {
 
         assert.deepEqual(
             dependencies.map((names) => names.filter(isStep)),
-            nodes.map((node) => [`${node}-settle`]),
+            controlPlanes.map((node) => [`${node}-settle`]),
         );
         assert.deepEqual(
-            all.filter((name) => name.endsWith("-membership")),
+            all.filter((name) => /-(membership|rollout)$/.test(name)),
             [],
         );
-        assert.deepEqual(
-            (await dependenciesOf("dev-dns")).filter(isStep),
-            nodes.map((node) => `${node}-membership`),
-        );
+        assert.deepEqual((await dependenciesOf("dev-dns")).filter(isStep), [
+            ...controlPlanes.map((node) => `${node}-membership`),
+            "worker-rollout",
+        ]);
     });
 
     it("remove nodes and revoke tokens only if the cluster's data is kept", async () => {
@@ -226,17 +262,27 @@ describe("the steps of a Cluster", () => {
     });
 
     it("are replaced with their machine, as is its token", async () => {
-        const { inputs } = await engine.resource("worker-1-token");
-        const triggers = await Promise.all(steps.map(async (step) => (await workerStep(step)).inputs.triggers));
+        const { inputs } = await engine.resource("control-plane-1-token");
+        const triggers = await Promise.all(steps.map(async (step) => (await controlPlaneStep(step)).inputs.triggers));
 
-        assert.deepEqual(inputs.keepers, { machine: "stdout of machines-worker-1" });
+        assert.deepEqual(inputs.keepers, { machine: "stdout of machines-control-plane-1" });
         assert.deepEqual(
             triggers,
             steps.map((step) => [
-                "stdout of machines-worker-1",
-                ...(step === "membership" ? ["worker-1-settle-id"] : []),
+                "stdout of machines-control-plane-1",
+                ...(step === "membership" ? ["control-plane-1-settle-id"] : []),
             ]),
         );
+    });
+
+    it("of a worker are replaced with its machine and by nothing else", async () => {
+        const commands = await Promise.all(workerCommands.map((step) => engine.resource(`worker-1-${step}`)));
+
+        assert.deepEqual(
+            commands.map(({ inputs, options }) => [inputs.triggers, options.replaceOnChanges]),
+            workerCommands.map(() => [["stdout of machines-worker-1"], ["triggers[*]"]]),
+        );
+        assert.equal((await engine.resource("worker-1-join")).inputs.update, "cat >/dev/null");
     });
 
     it("run on the node or on the admin machine, each with its own pinned host key", async () => {
@@ -250,22 +296,20 @@ describe("the steps of a Cluster", () => {
         assert.deepEqual(hosts, [
             ["admit", "172.30.0.5", "public openssh machines-load-balancer-host-key"],
             ["drain", "172.30.0.5", "public openssh machines-load-balancer-host-key"],
-            ["join", "172.30.0.101", "public openssh machines-worker-1-host-key"],
+            ["join", "172.30.0.101", hostKeyOf("worker-1")],
             ["membership", "172.30.0.5", "public openssh machines-load-balancer-host-key"],
-            ["prepare", "172.30.0.101", "public openssh machines-worker-1-host-key"],
-            ["settle", "172.30.0.101", "public openssh machines-worker-1-host-key"],
+            ["prepare", "172.30.0.101", hostKeyOf("worker-1")],
+            ["settle", "172.30.0.101", hostKeyOf("worker-1")],
         ]);
     });
 
     it("never connect without a pinned host key", async () => {
-        const remote = (await engine.resources()).filter(({ type }) => type === "command:remote:Command");
+        const pinned = (await allSteps(engine)).flatMap(({ connection }) => (connection ? [connection.hostKey] : []));
 
-        const pinned = await Promise.all(remote.map(async ({ name }) => (await connectionOf(name)).hostKey));
-
-        assert.equal(pinned.length, 40);
+        assert.equal(pinned.length, 41);
         assert.deepEqual(
-            pinned.filter((key) => !/^public openssh machines-\S+-host-key$/.test(String(key))),
-            [],
+            new Set(pinned.filter((key) => !/^public openssh machines-\S+-host-key$/.test(String(key)))),
+            new Set(workers.map(hostKeyOf)),
         );
     });
 
@@ -286,7 +330,9 @@ describe("the steps of a Cluster", () => {
     });
 
     it("change a running node only through prepare, drain, settle and membership; admit finds it already admitted", async () => {
-        const updates = await Promise.all(steps.map(async (step) => [step, (await workerStep(step)).inputs.update]));
+        const updates = await Promise.all(
+            steps.map(async (step) => [step, (await controlPlaneStep(step)).inputs.update]),
+        );
 
         assert.deepEqual(
             updates.filter(([, update]) => update !== "cat >/dev/null").map(([step]) => step),
@@ -295,7 +341,7 @@ describe("the steps of a Cluster", () => {
     });
 
     it("give a worker none of the cluster's keys", async () => {
-        const stdin = await Promise.all(steps.map(async (step) => String((await workerStep(step)).inputs.stdin)));
+        const stdin = await Promise.all(steps.map((step) => scriptOf(engine, `worker-1-${step}`)));
 
         assert.deepEqual(
             stdin.filter((text) => /private dev-pki-(?!admin)/.test(text)),
@@ -303,13 +349,13 @@ describe("the steps of a Cluster", () => {
         );
     });
 
-    async function workerStep(step: string): Promise<RegisteredResource> {
-        return engine.resource(`worker-1-${step}`);
+    async function controlPlaneStep(step: string): Promise<RegisteredResource> {
+        return engine.resource(`control-plane-1-${step}`);
     }
 
-    /** For each node, the steps that the given step depends on. */
+    /** For each control plane, the steps that the given step depends on. */
     async function stepsBefore(step: string): Promise<string[][]> {
-        const dependencies = await Promise.all(nodes.map((node) => dependenciesOf(`${node}-${step}`)));
+        const dependencies = await Promise.all(controlPlanes.map((node) => dependenciesOf(`${node}-${step}`)));
         return dependencies.map((names) => names.filter(isStep));
     }
 
@@ -318,7 +364,7 @@ describe("the steps of a Cluster", () => {
     }
 
     async function connectionOf(name: string): Promise<Record<string, unknown>> {
-        return (await engine.resource(name)).inputs.connection as Record<string, unknown>;
+        return (await stepOf(engine, name)).connection ?? assert.fail(`${name} has no connection`);
     }
 });
 
@@ -329,7 +375,6 @@ describe("the steps of an existing Cluster", () => {
             "control-plane-1-membership",
             "control-plane-2-membership",
             "control-plane-3-membership",
-            "worker-1-membership",
         ]);
     });
 
@@ -337,10 +382,10 @@ describe("the steps of an existing Cluster", () => {
         const engine = await mockPulumi({ outputs: clusterOutputs });
         newCluster({}, { knownNodes: nodes, renewals: { "control-plane-2": "2026-11-21" } });
 
-        const settles = (await engine.resources()).filter(({ name }) => name.endsWith("-settle"));
+        const settles = (await allSteps(engine)).filter(({ name }) => name.endsWith("-settle"));
 
         assert.deepEqual(
-            settles.map(({ inputs }) => /^RENEWAL=(.*)$/m.exec(String(inputs.stdin))?.[1]),
+            settles.map(({ script }) => /^RENEWAL=(.*)$/m.exec(script)?.[1]),
             ["''", "'2026-11-21'", "''", undefined, undefined],
         );
     });
@@ -349,10 +394,10 @@ describe("the steps of an existing Cluster", () => {
         const engine = await mockPulumi({ outputs: clusterOutputs });
         newCluster({ renewCertificatesBefore: 300 });
 
-        const settles = (await engine.resources()).filter(({ name }) => name.endsWith("-settle"));
+        const settles = (await allSteps(engine)).filter(({ name }) => name.endsWith("-settle"));
 
         assert.deepEqual(
-            settles.map(({ inputs }) => /^RENEW_BEFORE_DAYS=(.*)$/m.exec(String(inputs.stdin))?.[1]),
+            settles.map(({ script }) => /^RENEW_BEFORE_DAYS=(.*)$/m.exec(script)?.[1]),
             ["'300'", "'300'", "'300'", undefined, undefined],
         );
     });
@@ -361,12 +406,12 @@ describe("the steps of an existing Cluster", () => {
         const engine = await mockPulumi({ outputs: clusterOutputs });
         newCluster({});
 
-        const steps = (await engine.resources()).filter(({ name }) => /-(admit|join|settle)$/.test(name));
+        const steps = (await allSteps(engine)).filter(({ name }) => /-(admit|join|settle|worker-scripts)$/.test(name));
 
         assert.deepEqual(
             steps
-                .filter(({ inputs }) =>
-                    /^(etcdctl|member_id|reconcile_control_plane|restart_static_pods)\(\)/m.test(String(inputs.stdin)),
+                .filter(({ script }) =>
+                    /^(etcdctl|member_id|reconcile_control_plane|restart_static_pods)\(\)/m.test(script),
                 )
                 .map(({ name }) => name.replace(/-\d+-/, " "))
                 .sort(),
@@ -374,47 +419,43 @@ describe("the steps of an existing Cluster", () => {
         );
     });
 
-    it("let a new node wait for the settled control planes before it, and for no worker", async () => {
-        const known = nodes.filter((node) => node !== "worker-2");
-
-        assert.deepEqual(await drainsAfter({ workerNodes: 3 }, known), [
+    it("let a new control plane wait only until the one before it has settled, and no pool wait for another", async () => {
+        assert.deepEqual(await drainsAfter({ workerPools: { gpu: { count: 1 } } }, ["control-plane-1", "worker-1"]), [
             "",
-            "control-plane-1-membership",
-            "control-plane-2-membership",
+            "control-plane-1-settle",
+            "control-plane-2-settle",
             "control-plane-3-membership",
-            "control-plane-3-settle",
-            "control-plane-3-settle",
+            "control-plane-3-membership",
         ]);
     });
 
-    it("record the same dependencies for a worker, whether it is new or its pool has grown", async () => {
-        const recorded = await drainsAfter({ workerNodes: 3 }, nodes, clusterOutputs);
+    it("record the same dependencies for a rollout when its pool has grown", async () => {
+        const recorded = await drainsAfter({ workerNodes: 3 }, nodes);
 
-        assert.deepEqual(recorded.slice(3), ["", "", ""]);
+        assert.deepEqual(recorded.slice(3), ["control-plane-3-membership"]);
     });
 
     it("run in turn if no update has completed and kubeadm init ran with a different configuration", async () => {
-        const outputs: typeof withoutTurns = (resource) =>
-            resource.name === "dev-init" ? { stdin: "another description" } : withoutTurns(resource);
+        const outputs: typeof clusterOutputs = (resource) =>
+            resource.name === "dev-init" ? { stdin: "another description" } : clusterOutputs(resource);
 
         assert.deepEqual(await drainsAfter({}, [], outputs), [
             "",
             "control-plane-1-settle",
             "control-plane-2-settle",
-            "control-plane-3-settle",
-            "control-plane-3-settle",
+            "control-plane-3-membership",
         ]);
     });
 
-    /** For each node, the step of another node that must complete before the node may be drained. */
+    /** For each control plane and pool, the step of another node that must complete before it may be drained. */
     async function drainsAfter(
         config: Record<string, unknown>,
         known: readonly string[],
-        outputs = withoutTurns,
+        outputs = clusterOutputs,
     ): Promise<string[]> {
         const engine = await mockPulumi({ outputs });
         newCluster(config, { knownNodes: known });
-        const drains = (await engine.resources()).filter(({ name }) => name.endsWith("-drain"));
+        const drains = (await engine.resources()).filter(({ name }) => /-(drain|rollout)$/.test(name));
         return drains.map(({ name, options }) => {
             const own = name.replace(/drain$/, "");
             const others = options.dependsOn.map(nameOf).filter((each) => isStep(each) && !each.startsWith(own));
@@ -495,7 +536,9 @@ describe("the steps of a Cluster that is restored", () => {
 });
 
 describe("the secrets of a Cluster", () => {
-    const secret = new RegExp(`private |${tokenText.slice(0, 6)}\\.?${tokenText.slice(6)}`);
+    const secret = new RegExp(
+        `private |PRIVATE KEY|TOKEN_SECRET=|DISCOVERY=|${tokenText.slice(0, 6)}\\.?${tokenText.slice(6)}`,
+    );
     let resources: readonly RegisteredResource[];
 
     before(async () => {
@@ -505,7 +548,7 @@ describe("the secrets of a Cluster", () => {
     it("are not inputs of any component, since previews show those", () => {
         const components = resources.filter(({ type }) => type.startsWith("kubeadm:"));
 
-        assert.equal(components.length, 18);
+        assert.equal(components.length, 16);
         assert.deepEqual(
             components.filter(({ inputs }) => secret.test(text(inputs))).map(({ name }) => name),
             [],
@@ -578,7 +621,7 @@ describe("the description of a node", () => {
 
         assert.deepEqual((await engine.resource("worker-1")).inputs.registryMirrors, registryMirrors);
         for (const step of ["worker-1-prepare", "worker-1-settle", "control-plane-1-settle"]) {
-            assert.match(String((await engine.resource(step)).inputs.stdin), /^REGISTRIES=\('docker\.io'\)$/m, step);
+            assert.match(await scriptOf(engine, step), /^REGISTRIES=\('docker\.io'\)$/m, step);
         }
     });
 
@@ -601,7 +644,7 @@ describe("the description of a node", () => {
         assert.deepEqual((await engine.resource("worker-1")).inputs.patches, { ...servingPatch, ...kubelet });
         for (const step of ["worker-1-join", "worker-1-settle"]) {
             assert.match(
-                String((await engine.resource(step)).inputs.stdin),
+                await scriptOf(engine, step),
                 /^FILE_PATHS=\('pki\/kubelet\.key' 'pki\/kubelet\.crt' 'pulumi-kubeadm\/patches\/kubeletconfiguration#own\+merge\.json' 'pulumi-kubeadm\/patches\/kubeletconfiguration0\+merge\.yaml'\)$/m,
                 step,
             );
@@ -632,7 +675,7 @@ describe("the description of a node", () => {
             assert.match(stdin, /'pulumi-kubeadm\/files\/[0-9a-f]{12}\/encryption\.yaml'/, step);
             assert.match(stdin, /'s3cret'/, step);
         }
-        assert.doesNotMatch(String((await engine.resource("worker-1-settle")).inputs.stdin), /s3cret/);
+        assert.doesNotMatch(await scriptOf(engine, "worker-1-settle"), /s3cret/);
         const { inputs } = await engine.resource("control-plane-2");
         assert.match(JSON.stringify(inputs), /kube-apiserver-controlPlaneFiles\.json/);
         assert.doesNotMatch(JSON.stringify(inputs), /s3cret/);
@@ -737,7 +780,7 @@ function newCluster(config: Record<string, unknown> = {}, last: Partial<ClusterA
         platform: createLocalPlatform(
             parsed,
             endpointForNodes(parsed),
-            { hosts: {}, generations: {}, restore: neverRestored },
+            { hosts: { "gpu-1": 40 }, generations: {}, restore: neverRestored },
             data,
         ),
         data,
@@ -775,13 +818,19 @@ async function treeOf(engine: MockPulumi): Promise<Record<string, string[]>> {
     return Object.fromEntries(Object.entries(tree).map(([name, children]) => [name, children.sort()]));
 }
 
+function hostKeyOf(worker: string): string {
+    return deriveHostKey("private openssh machines-login", worker).publicKeyOpenssh;
+}
+
 function nameOf(urn: string): string {
     return urn.split("::").at(-1) ?? "";
 }
 
 /** Whether a resource name is that of a script step. */
 function isStep(name: string): boolean {
-    return /-(prepare|init|kubectl|haproxy|declare|apply|gate|admit|join|drain|settle|membership)$/.test(name);
+    return /-(prepare|init|kubectl|haproxy|declare|apply|gate|admit|join|drain|settle|membership|scripts|rollout)$/.test(
+        name,
+    );
 }
 
 /** Whether a resource name is that of a machine's container. */

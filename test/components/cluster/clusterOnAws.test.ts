@@ -12,6 +12,7 @@ import { configOf } from "../../support/configOf";
 import { firstUpdate, newData } from "../../support/firstUpdate";
 import { type MockPulumi, mockPulumi, valueOf } from "../../support/mockPulumi";
 import { toS3 } from "../../support/s3";
+import { allSteps, scriptOf } from "../../support/steps";
 
 const instance = "aws:ec2/instance:Instance";
 
@@ -27,7 +28,7 @@ describe("a Cluster on a platform with a load balancer of its own", () => {
     });
 
     it("sets up no HAProxy, and has all other steps", async () => {
-        const names = (await engine.resources()).map(({ name }) => name);
+        const names = namesOf(await allSteps(engine));
         const steps = ["prepare", "admit", "join", "drain", "settle", "membership"];
 
         assert.deepEqual(
@@ -118,7 +119,7 @@ describe("a Cluster on a platform with a load balancer of its own", () => {
         assert.match(manifest, /--cluster-name=dev/);
         const volumes = String((await other.resource("aws-ebs-csi")).inputs.manifest);
         assert.match(volumes, /--k8s-tag-cluster-id=dev\n(.*\n)*.*value: eu-central-1\n/);
-        const join = String((await other.resource("worker-1-join")).inputs.stdin);
+        const join = await scriptOf(other, "worker-1-join");
         for (const flag of [
             "cloud-provider",
             "image-credential-provider-bin-dir",
@@ -127,7 +128,7 @@ describe("a Cluster on a platform with a load balancer of its own", () => {
             assert.match(join, new RegExp(`name: ${flag}\\n`));
         }
         assert.match(join, /value: aws:\/\/\/eu-central-1a\/machines-worker-1-id/);
-        const prepare = String((await other.resource("worker-1-prepare")).inputs.stdin);
+        const prepare = await scriptOf(other, "worker-1-prepare");
         assert.match(prepare, /^CREDENTIAL_PROVIDER='ecr-credential-provider'$/m);
         const granted = (await other.resources()).filter(({ type }) => type === "aws:iam/rolePolicy:RolePolicy");
         assert.deepEqual(
@@ -146,7 +147,7 @@ describe("a Cluster on a platform with a load balancer of its own", () => {
 
         assert.equal(names.includes("aws-cloud-controller"), false);
         assert.equal(names.includes("aws-ebs-csi"), false);
-        assert.match(String((await engine.resource("worker-1-prepare")).inputs.stdin), /^CREDENTIAL_PROVIDER=''$/m);
+        assert.match(await scriptOf(engine, "worker-1-prepare"), /^CREDENTIAL_PROVIDER=''$/m);
     });
 
     it("names a Node after its configured name and its instance, so that it can coexist with its replacement", async () => {
@@ -191,7 +192,8 @@ describe("a Cluster on a platform with a load balancer of its own", () => {
             ({ type, name }) => isRemote(type) && /^(control|worker)/.test(name),
         );
 
-        assert.equal(steps.length, 13);
+        assert.equal(steps.length, 9);
+        assert.equal((await engine.resource("worker-1-prepare")).options.deleteBeforeReplace, false);
         const goingFirst = steps.filter(({ options }) => options.deleteBeforeReplace);
         // Only resources with a delete script matter.
         assert.deepEqual(namesOf(goingFirst.filter(({ inputs }) => "delete" in inputs)), []);
@@ -208,8 +210,8 @@ describe("a Cluster on a platform with a load balancer of its own", () => {
         const group = all.find(({ type }) => type === "aws:autoscaling/group:Group");
         assert.deepEqual([group?.inputs.minSize, group?.inputs.maxSize], [2, 20]);
         assert.deepEqual(
-            group?.options.dependsOn.map(nameOf).filter((name) => name.endsWith("-membership")),
-            ["control-plane-1-membership", "worker-1-membership"],
+            group?.options.dependsOn.map(nameOf).filter((name) => /-(membership|rollout)$/.test(name)),
+            ["control-plane-1-membership", "worker-rollout"],
         );
         const template = all.find(({ type }) => type === "aws:ec2/launchTemplate:LaunchTemplate");
         assert.equal(template?.inputs.instanceType, "m7g.large");

@@ -1,10 +1,6 @@
 import assert from "node:assert/strict";
 import { mockCluster } from "../../support/mockCluster";
-import type { MockPulumi } from "../../support/mockPulumi";
-
-async function script(engine: MockPulumi, step: string): Promise<string> {
-    return String((await engine.resource(step)).inputs.stdin);
-}
+import { scriptOf } from "../../support/steps";
 
 describe("a cluster with kubeletExtraArgs", () => {
     it("joins and updates each node with the flags of cluster, pool and node", async () => {
@@ -15,12 +11,12 @@ describe("a cluster with kubeletExtraArgs", () => {
         });
 
         assert.match(
-            await script(engine, "gpu-1-settle"),
+            await scriptOf(engine, "gpu-1-settle"),
             /^KUBELET_FLAGS=\('--fail-swap-on=true' '--max-pods=20' '--node-ip=[\d.]+' '--v=3'\)$/m,
         );
-        assert.match(await script(engine, "gpu-1-join"), /name: v\n +value: "3"[^]*manages-kubelet-flags/);
-        assert.match(await script(engine, "dev-init"), /name: v\n +value: "1"/);
-        assert.match(await script(engine, "gpu-1-prepare"), /^KEEP_SWAP='false'$/m);
+        assert.match(await scriptOf(engine, "gpu-1-join"), /name: v\n +value: "3"[^]*manages-kubelet-flags/);
+        assert.match(await scriptOf(engine, "dev-init"), /name: v\n +value: "1"/);
+        assert.match(await scriptOf(engine, "gpu-1-prepare"), /^KEEP_SWAP='false'$/m);
     });
 });
 
@@ -34,15 +30,15 @@ describe("the taint of uninitialized nodes", () => {
         it(`is ${expected ? "" : "not "}tolerated by CoreDNS and metrics-server with ${JSON.stringify(given)}`, async () => {
             const engine = await mockCluster(given);
 
-            assert.equal((await script(engine, "dev-init")).includes("/uninitialized"), expected);
-            assert.equal((await script(engine, "metrics-server-start")).includes("/uninitialized"), expected);
+            assert.equal((await scriptOf(engine, "dev-init")).includes("/uninitialized"), expected);
+            assert.equal((await scriptOf(engine, "metrics-server-start")).includes("/uninitialized"), expected);
         });
     }
 });
 
 describe("a cluster with imageRepository", () => {
     it("gives it to kubeadm and containerd, and does not import those images", async () => {
-        const text = await script(await mockCluster({ imageRepository: "a.test/k8s" }), "control-plane-1-settle");
+        const text = await scriptOf(await mockCluster({ imageRepository: "a.test/k8s" }), "control-plane-1-settle");
 
         assert.match(text, /^imageRepository: "?a\.test\/k8s"?$/m);
         assert.match(text, /^PAUSE_IMAGE='a\.test\/k8s\/pause:/m);
@@ -54,8 +50,8 @@ describe("a cluster with dnsUpstreams", () => {
     it("patches CoreDNS at init and in each later addon phase", async () => {
         const engine = await mockCluster({ dnsUpstreams: ["10.0.0.2"] });
 
-        assert.match(await script(engine, "dev-init"), /forward \. 10\.0\.0\.2/);
-        assert.match(await script(engine, "control-plane-1-settle"), /forward \. 10\.0\.0\.2/);
+        assert.match(await scriptOf(engine, "dev-init"), /forward \. 10\.0\.0\.2/);
+        assert.match(await scriptOf(engine, "control-plane-1-settle"), /forward \. 10\.0\.0\.2/);
     });
 });
 
@@ -63,7 +59,7 @@ describe("a cluster with etcdCertSANs", () => {
     const etcdCertSANs = ["Etcd.test", "10.0.0.9"];
 
     it("passes them to kubeadm for stacked etcd", async () => {
-        const text = await script(await mockCluster({ etcdCertSANs }), "control-plane-1-settle");
+        const text = await scriptOf(await mockCluster({ etcdCertSANs }), "control-plane-1-settle");
 
         assert.match(
             text,
@@ -78,7 +74,7 @@ describe("a cluster with etcdCertSANs", () => {
 
         assert.deepEqual(inputs.dnsNames, ["etcd-1", "localhost", "etcd.test"]);
         assert.deepEqual(inputs.ipAddresses, ["172.30.0.31", "127.0.0.1", "10.0.0.9"]);
-        assert.match(await script(engine, "control-plane-1-settle"), /^ETCD_CERT_SANS=\(\)$/m);
+        assert.match(await scriptOf(engine, "control-plane-1-settle"), /^ETCD_CERT_SANS=\(\)$/m);
     });
 
     it("refuses a URL", async () => {
@@ -88,20 +84,22 @@ describe("a cluster with etcdCertSANs", () => {
 
 describe("a node with a name of the user", () => {
     it("joins, is certified and is removed under that name", async () => {
-        const engine = await mockCluster({ nodes: { "worker-1": { name: "DB1" } } });
+        const engine = await mockCluster({
+            nodes: { "worker-1": { name: "DB1" }, "control-plane-1": { name: "CP1" } },
+        });
 
         assert.match(
-            await script(engine, "worker-1-join"),
+            await scriptOf(engine, "worker-1-join"),
             /nodeRegistration:\n +name: db1\n[^]*pulumi-kubeadm\/node-name/,
         );
-        assert.match(await script(engine, "worker-1-admit"), /^NODE='db1'\nPLACE='db1'$/m);
-        assert.match(await script(engine, "dev-declare"), /^NAMES=\('db1=worker-1'\)$/m);
-        assert.deepEqual((await engine.resource("worker-1-kubelet-request")).inputs.dnsNames, ["db1"]);
+        assert.match(await scriptOf(engine, "worker-1-admit"), /^NODE='db1'\nPLACE='db1'$/m);
+        assert.match(await scriptOf(engine, "dev-declare"), /^NAMES=\('cp1=control-plane-1' 'db1=worker-1'\)$/m);
+        assert.deepEqual((await engine.resource("control-plane-1-kubelet-request")).inputs.dnsNames, ["cp1"]);
     });
 
     it("has that name in HAProxy, where status looks for it", async () => {
         const engine = await mockCluster({ nodes: { "control-plane-1": { name: "alpha.test" } } });
 
-        assert.match(await script(engine, "dev-load-balancer-haproxy"), /^ +server alpha\.test [\d.]+:6443$/m);
+        assert.match(await scriptOf(engine, "dev-load-balancer-haproxy"), /^ +server alpha\.test [\d.]+:6443$/m);
     });
 });

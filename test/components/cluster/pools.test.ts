@@ -9,6 +9,7 @@ import { clusterOutputs } from "../../support/clusterOutputs";
 import { configOf } from "../../support/configOf";
 import { firstUpdate, newData } from "../../support/firstUpdate";
 import { type MockPulumi, mockPulumi, valueOf } from "../../support/mockPulumi";
+import { scriptOf } from "../../support/steps";
 
 const gpu = {
     count: 2,
@@ -33,14 +34,14 @@ describe("a pool of workers", () => {
         const { engine } = await makeCluster({ workerPools: { gpu } });
 
         for (const step of ["gpu-1-join", "gpu-1-settle"]) {
-            const text = await stdinOf(engine, step);
+            const text = await scriptOf(engine, step);
             assert.match(
                 text,
                 /^FILE_PATHS=\(.* 'pulumi-kubeadm\/patches\/kubeletconfiguration5pool\+merge\.json'\)$/m,
             );
             assert.match(text, /'\{"maxPods":20\}'\)$/m);
         }
-        assert.doesNotMatch(await stdinOf(engine, "worker-1-join"), /5pool/);
+        assert.doesNotMatch(await scriptOf(engine, "worker-1-join"), /5pool/);
     });
 
     it("merges its containerd settings over the cluster's", async () => {
@@ -52,12 +53,12 @@ describe("a pool of workers", () => {
         assert.deepEqual((await engine.resource("gpu-1")).inputs.containerd, ["oom_score = 1", "oom_score = 2\n"]);
         for (const step of ["gpu-1-prepare", "gpu-1-settle"]) {
             assert.match(
-                await stdinOf(engine, step),
+                await scriptOf(engine, step),
                 /^CONTAINERD_SETTINGS=\('version = 3\noom_score = 1' 'version = 3\noom_score = 2'\)$/m,
             );
         }
         assert.match(
-            await stdinOf(engine, "control-plane-1-settle"),
+            await scriptOf(engine, "control-plane-1-settle"),
             /^CONTAINERD_SETTINGS=\('version = 3\noom_score = 1'\)$/m,
         );
     });
@@ -67,8 +68,8 @@ describe("a pool of workers", () => {
             workerPools: { swap: { count: 1, kubelet: { failSwapOn: true } }, gpu },
         });
 
-        assert.match(await stdinOf(engine, "swap-1-prepare"), /^KEEP_SWAP='false'$/m);
-        assert.match(await stdinOf(engine, "gpu-1-prepare"), /^KEEP_SWAP='true'$/m);
+        assert.match(await scriptOf(engine, "swap-1-prepare"), /^KEEP_SWAP='false'$/m);
+        assert.match(await scriptOf(engine, "gpu-1-prepare"), /^KEEP_SWAP='true'$/m);
     });
 
     it("passes its name to each node's admit step, and its size to the cluster", async () => {
@@ -76,11 +77,11 @@ describe("a pool of workers", () => {
 
         const pools = await Promise.all(
             ["control-plane-1", "worker-2", "gpu-1"].map(
-                async (node) => /^POOL='(.*)'$/m.exec(await stdinOf(engine, `${node}-admit`))?.[1],
+                async (node) => /^POOL='(.*)'$/m.exec(await scriptOf(engine, `${node}-admit`))?.[1],
             ),
         );
         assert.deepEqual(pools, ["control-plane", "worker", "gpu"]);
-        assert.match(await stdinOf(engine, "dev-declare"), /^POOLS=\('control-plane 3 1' 'worker 1 1' 'gpu 2 2'\)$/m);
+        assert.match(await scriptOf(engine, "dev-declare"), /^POOLS=\('control-plane 3 1' 'worker 1 1' 'gpu 2 2'\)$/m);
     });
 
     it("leaves the steps of all other nodes unchanged when it is resized", async () => {
@@ -119,7 +120,7 @@ describe("a cluster that exists", () => {
         const names = (await valueOf(cluster.completed)) as string[];
         assert.deepEqual(
             names.map((urn) => urn.split("::").at(-1)),
-            [...known, "gpu-1", "gpu-2"].map((node) => `${node}-membership`),
+            [...known.slice(0, 3).map((node) => `${node}-membership`), "worker-rollout", "gpu-rollout"],
         );
     });
 });
@@ -142,10 +143,6 @@ async function makeCluster(
     });
     await engine.resources();
     return { engine, cluster };
-}
-
-async function stdinOf(engine: MockPulumi, step: string): Promise<string> {
-    return String((await engine.resource(step)).inputs.stdin);
 }
 
 /** The inputs of all node steps, by step name. */

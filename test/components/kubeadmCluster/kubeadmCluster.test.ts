@@ -8,6 +8,7 @@ import { awsOutputs, bastionKeyOf } from "../../support/awsOutputs";
 import { hostsOf } from "../../support/hosts";
 import { type MockPulumi, mockPulumi, valueOf } from "../../support/mockPulumi";
 import { savedKeys } from "../../support/savedKeys";
+import { stepOf } from "../../support/steps";
 
 const hostsKey = pulumi.secret(bastionKeyOf("none"));
 const args = { hosts: hostsOf(["load-balancer", "control-plane-1", "worker-1"]), hostsKey };
@@ -94,8 +95,9 @@ describe("KubeadmCluster", () => {
         const engine = await engineWith({ facts });
         await valueOf(new KubeadmCluster("prod", { ...args, hosts }).kubeconfig);
 
-        const { options } = await engine.resource("prod-worker-1-drain");
+        const { options } = await engine.resource("prod-worker-rollout");
         assert.ok(!options.dependsOn.some((each) => each.endsWith("::prod-init")));
+        assert.ok(options.dependsOn.some((each) => each.endsWith("::prod-control-plane-1-membership")));
         await engineWith({ facts });
         const refused = new Watched("prod", { ...args, podSubnet: "10.11.0.0/16" });
         await assert.rejects(refused.data, /KubeadmCluster prod: .*podSubnet/s);
@@ -106,9 +108,9 @@ describe("KubeadmCluster", () => {
         const hosts = pulumi.output(args.hosts) as unknown as typeof args.hosts;
         await valueOf(new KubeadmCluster("prod", { ...args, hosts }).kubeconfig);
 
-        const { inputs } = await engine.resource("prod-worker-1-prepare");
+        const { connection } = await stepOf(engine, "prod-worker-1-prepare");
 
-        const { host, port, user } = inputs["connection"] as Readonly<Record<string, unknown>>;
+        const { host, port, user } = connection ?? {};
         assert.deepEqual([host, port, user], ["10.0.0.3", 22, "root"]);
     });
 
@@ -131,9 +133,7 @@ describe("KubeadmCluster", () => {
         await cluster.data;
 
         const names = (await engine.resources()).map(({ name }) => name);
-        assert.ok(
-            ["prod-machines-worker-1", "prod-worker-1-membership", "prod-dns"].every((name) => names.includes(name)),
-        );
+        assert.ok(["prod-machines-worker-1", "prod-worker-rollout", "prod-dns"].every((name) => names.includes(name)));
         assert.equal(await valueOf(cluster.kubeconfig), undefined);
     });
 });

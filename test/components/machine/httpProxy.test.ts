@@ -6,6 +6,7 @@ import { bastionKeyOf } from "../../support/awsOutputs";
 import { fakeNode } from "../../support/fakeNode";
 import { hostsOf } from "../../support/hosts";
 import { mockCluster } from "../../support/mockCluster";
+import { allSteps, scriptOf } from "../../support/steps";
 
 const httpProxy = "http://me:sesame@proxy:3128";
 
@@ -14,9 +15,10 @@ describe("a proxy", () => {
         const engine = await mockCluster({ httpProxy, etcd: "external", etcdNodes: 1 });
 
         const resources = await engine.resources();
+        const steps = await allSteps(engine);
 
-        const withProxy = resources.filter(({ inputs }) => String(inputs.stdin).includes(`PROXY_URL='${httpProxy}'`));
-        const downloading = resources.filter(({ inputs }) => /^fetch\(\)|apt-get/m.test(String(inputs.stdin)));
+        const withProxy = steps.filter(({ script }) => script.includes(`PROXY_URL='${httpProxy}'`));
+        const downloading = steps.filter(({ script }) => /^fetch\(\)|apt-get/m.test(script));
         assert.deepEqual(withProxy, downloading);
         assert.equal(withProxy.length, 10);
         assert.doesNotMatch(JSON.stringify(resources.map(({ inputs }) => ({ ...inputs, stdin: "" }))), /sesame/);
@@ -27,7 +29,7 @@ describe("a proxy", () => {
         const hosts = hostsOf(["load-balancer", "load-balancer-2", "control-plane-1", "worker-1"]);
         const onHosts = { platform: "hosts", hosts, hostsKey: bastionKeyOf("none"), virtualAddress: "10.0.0.99" };
         const engine = await mockCluster({ httpProxy, ...onHosts });
-        const stdin = async (step: string) => String((await engine.resource(step)).inputs.stdin);
+        const stdin = (step: string) => scriptOf(engine, step);
 
         const [, packed = ""] = /^CLAIM='(.*)'$/m.exec(await stdin("load-balancer-address")) ?? [];
 

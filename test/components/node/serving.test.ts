@@ -7,6 +7,7 @@ import { clusterOutputs } from "../../support/clusterOutputs";
 import { configOf } from "../../support/configOf";
 import { firstUpdate, newData } from "../../support/firstUpdate";
 import { type MockPulumi, mockPulumi } from "../../support/mockPulumi";
+import { allSteps, scriptOf } from "../../support/steps";
 
 const own = { tlsCertFile: "/etc/own.crt", tlsPrivateKeyFile: "/etc/own.key" };
 const patch = "kubeletconfiguration#own+merge.json";
@@ -14,11 +15,11 @@ const patch = "kubeletconfiguration#own+merge.json";
 describe("the certificate of a kubelet", () => {
     it("is for the node's name and address, allows only server authentication, and is renewed like the others", async () => {
         const engine = await makeCluster({ renewCertificatesBefore: 60 });
-        const request = await engine.resource("worker-1-kubelet-request");
-        const { inputs } = await engine.resource("worker-1-kubelet");
+        const request = await engine.resource("control-plane-1-kubelet-request");
+        const { inputs } = await engine.resource("control-plane-1-kubelet");
 
-        assert.deepEqual(request.inputs.dnsNames, ["worker-1"]);
-        assert.deepEqual(request.inputs.ipAddresses, ["172.30.0.101", "127.0.0.1"]);
+        assert.deepEqual(request.inputs.dnsNames, ["control-plane-1"]);
+        assert.deepEqual(request.inputs.ipAddresses, ["172.30.0.11", "127.0.0.1"]);
         assert.deepEqual(inputs.allowedUses, ["digital_signature", "server_auth"]);
         assert.equal(inputs.validityPeriodHours, 365 * 24);
         assert.equal(inputs.earlyRenewalHours, 60 * 24);
@@ -28,7 +29,7 @@ describe("the certificate of a kubelet", () => {
         const engine = await makeCluster({});
 
         for (const step of ["control-plane-1-settle", "worker-1-join", "worker-1-settle"]) {
-            const text = await textOf(engine, step);
+            const text = await scriptOf(engine, step);
             assert.match(text, /^FILE_PATHS=\(.*'pki\/kubelet\.key' 'pki\/kubelet\.crt'/m, step);
             assert.ok(text.includes(`"tlsCertFile":"/etc/kubernetes/pki/kubelet.crt"`), step);
         }
@@ -44,14 +45,18 @@ describe("the certificate of a kubelet", () => {
             const engine = await makeCluster(config);
 
             assert.deepEqual(await certificatesIn(engine), []);
-            assert.doesNotMatch(await textOf(engine, "worker-1-settle"), /pki\/kubelet\.crt/);
+            assert.doesNotMatch(await scriptOf(engine, "worker-1-settle"), /pki\/kubelet\.crt/);
         });
     });
 
     it("comes from the user in a pool that configures one, and from the program in the others", async () => {
         const engine = await makeCluster({ workerPools: { gpu: { count: 1, kubelet: own } } });
 
-        assert.deepEqual(await certificatesIn(engine), ["control-plane-1-kubelet", "worker-1-kubelet"]);
+        assert.deepEqual(await certificatesIn(engine), [
+            "control-plane-1-kubelet",
+            "control-plane-1-settle",
+            "worker-1-settle",
+        ]);
     });
 });
 
@@ -78,13 +83,13 @@ describe("areKubeletsVerifiable", () => {
     });
 });
 
+/** The certificate resources, then the steps that write a certificate. */
 async function certificatesIn(engine: MockPulumi): Promise<string[]> {
-    return (await engine.resources()).map(({ name }) => name).filter((name) => /-\d+-kubelet$/.test(name));
-}
-
-async function textOf(engine: MockPulumi, step: string): Promise<string> {
-    const { inputs } = await engine.resource(step);
-    return String(inputs.stdin);
+    const resources = (await engine.resources()).filter(({ name }) => /-\d+-kubelet$/.test(name));
+    const steps = (await allSteps(engine)).filter(
+        ({ name, script }) => name.endsWith("-settle") && script.includes("'pki/kubelet.crt'"),
+    );
+    return [...resources, ...steps].map(({ name }) => name);
 }
 
 async function makeCluster(given: Record<string, unknown>): Promise<MockPulumi> {

@@ -11,7 +11,7 @@ describe("the cloud controller", () => {
         const first = await update("1.36.4");
         const upgrade = await update("1.37.1", first.facts);
 
-        assert.deepEqual([first.membersBefore, upgrade.membersBefore], [0, 5]);
+        assert.deepEqual([first.membersBefore, upgrade.membersBefore], [0, 4]);
     });
 });
 
@@ -21,6 +21,6 @@ async function update(kubernetesVersion: string, facts?: unknown): Promise<{ fac
     const config = configOf({ ...place, awsAddons: ["cloud-controller"], kubernetesVersion });
     const made = await makeCluster({ config, last: { facts }, resources: savedKeys("dev"), createPlatform });
     const { dependsOn } = (await engine.resource("aws-cloud-controller-apply")).options;
-    const membersBefore = dependsOn.filter((urn) => urn.endsWith("-membership")).length;
+    const membersBefore = dependsOn.filter((urn) => /-membership$|::worker-rollout$/.test(urn)).length;
     return { facts: await valueOf(made.facts), membersBefore };
 }

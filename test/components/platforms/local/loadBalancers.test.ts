@@ -5,6 +5,7 @@ import { neverRestored } from "../../../../components/changes/restores";
 import { validateUpdate } from "../../../../components/changes/updateRules";
 import { configOf, problemsOf } from "../../../support/configOf";
 import { mockCluster } from "../../../support/mockCluster";
+import { stepOf } from "../../../support/steps";
 
 const pair = { localLoadBalancers: 2 };
 const overPort = { localSshPort: 16022 };
@@ -56,7 +57,7 @@ describe("load balancers of platform local", () => {
     it("are the way to all other machines with localSshPort", async () => {
         const engine = await mockCluster(overPort);
 
-        const { connection } = (await engine.resource("worker-1-prepare")).inputs;
+        const { connection } = await stepOf(engine, "worker-1-prepare");
         const { host, proxy } = connection as { host: string; proxy: { host: string; port: number } };
         assert.deepEqual([host, proxy.host, proxy.port], ["172.30.0.101", "127.0.0.1", 16022]);
     });

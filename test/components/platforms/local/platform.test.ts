@@ -11,15 +11,19 @@ describe("a local machine", () => {
     it("is described by its address, and made anew when that changes", async () => {
         const engine = await machines({});
 
-        assert.deepEqual(await described(engine, "worker-1"), { address: "172.30.0.101", publish: "" });
+        assert.deepEqual(await described(engine, "control-plane-1"), { address: "172.30.0.11", publish: "" });
         assert.deepEqual(await triggersOf(engine, "worker-1"), ["172.30.0.101", ""]);
         assert.deepEqual(await triggersOf(engine, "load-balancer"), ["172.30.0.5", "127.0.0.1:16443:6443"]);
     });
 
     it("of another generation is another machine, and no other one is", async () => {
-        const engine = await machines({}, { generations: { "worker-1": 2 } });
+        const engine = await machines({}, { generations: { "control-plane-1": 2, "worker-1": 2 } });
 
-        assert.deepEqual(await described(engine, "worker-1"), { address: "172.30.0.101", publish: "", generation: 2 });
+        assert.deepEqual(await described(engine, "control-plane-1"), {
+            address: "172.30.0.11",
+            publish: "",
+            generation: 2,
+        });
         assert.deepEqual(await triggersOf(engine, "worker-1"), ["172.30.0.101", "", "generation 2"]);
         assert.deepEqual(await triggersOf(engine, "worker-2"), ["172.30.0.102", ""]);
     });
@@ -27,8 +31,8 @@ describe("a local machine", () => {
     it("of another origin of the cluster's data is another machine, the load balancer's too", async () => {
         const engine = await machines({}, { restore: { origin: "1: a.db, sha256 abc" } });
 
-        assert.deepEqual(await described(engine, "worker-1"), {
-            address: "172.30.0.101",
+        assert.deepEqual(await described(engine, "control-plane-1"), {
+            address: "172.30.0.11",
             publish: "",
             restore: "1: a.db, sha256 abc",
         });
@@ -50,14 +54,19 @@ describe("a local machine", () => {
     it("has the size of its pool, and another size is another machine", async () => {
         const engine = await machines({ workerPools: { big: { count: 1, cpus: 4, memory: "8Gi" } } });
 
-        assert.deepEqual(await described(engine, "big-1"), {
-            address: "172.30.0.40",
-            publish: "",
-            cpus: 4,
-            memoryMebibytes: 8192,
-        });
         assert.deepEqual(await triggersOf(engine, "big-1"), ["172.30.0.40", "", "cpus 4", "memoryMebibytes 8192"]);
-        assert.match(String((await containerOf(engine, "big-1")).stdin), /^CPUS='4'\nMEMORY_MEBIBYTES='8192'$/m);
+    });
+
+    it("keeps the host key of a worker that has one in the state, and never updates its container", async () => {
+        const engine = await machines({}, { existingResources: new Set(["machines-worker-2-host-key"]) });
+
+        const keys = (await engine.resources()).filter(({ name }) => /worker-\d-host-key/.test(name));
+        const { options } = await engine.resource("machines-worker-2");
+        assert.deepEqual(
+            keys.map(({ name }) => name),
+            ["machines-worker-2-host-key"],
+        );
+        assert.deepEqual(options.ignoreChanges, ["create", "update", "delete", "stdin"]);
     });
 
     it("is another load balancer with another generation", async () => {
