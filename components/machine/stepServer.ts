@@ -15,7 +15,7 @@ type Handler = (stop: AbortController) => Promise<string>;
 
 /** The reply is the exit code as one digit, followed by the output. */
 const client = `let reply = "";
-require("net").connect(process.argv[1])
+require("node:net").connect(process.argv[1])
   .setEncoding("utf8")
   .on("data", (text) => (reply += text))
   .on("error", () => {})
