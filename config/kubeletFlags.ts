@@ -7,12 +7,7 @@ export type KubeletFlags = Readonly<Record<string, ExtraArgs>>;
 
 /** Merges the `kubeletExtraArgs` of the cluster, the pool and the node. The most specific value wins. */
 export function kubeletFlagsOf(config: ClusterConfig): KubeletFlags {
-    const merged = (pool: string, own?: ExtraArgs): ExtraArgs => ({
-        ...(config.cloudProvider === "external" ? { "cloud-provider": "external" } : {}),
-        ...config.kubeletExtraArgs,
-        ...config.workerPools[pool]?.kubeletExtraArgs,
-        ...own,
-    });
+    const merged = (pool: string, own?: ExtraArgs): ExtraArgs => ({ ...poolKubeletFlags(config, pool), ...own });
     const entries = [
         ...poolsOf(config).flatMap(({ name, nodes }) =>
             nodes.map((node) => [node, merged(name, config.nodes[node]?.kubeletExtraArgs)] as const),
@@ -22,7 +17,16 @@ export function kubeletFlagsOf(config: ClusterConfig): KubeletFlags {
     return Object.fromEntries(entries.filter(([, flags]) => Object.keys(flags).length > 0));
 }
 
-/** Whether any kubelet is configured with `--cloud-provider=external`. */
+/** The kubelet flags of those nodes of a pool that have none of their own. */
+export function poolKubeletFlags(config: ClusterConfig, pool: string): ExtraArgs {
+    return {
+        ...(config.cloudProvider === "external" ? { "cloud-provider": "external" } : {}),
+        ...config.kubeletExtraArgs,
+        ...config.workerPools[pool]?.kubeletExtraArgs,
+    };
+}
+
+/** Whether any node waits for a cloud controller manager that the user installs. */
 export function hasExternalCloudProvider(config: ClusterConfig): boolean {
     return Object.values(kubeletFlagsOf(config)).some((flags) => cloudProviderOf(flags) === "external");
 }

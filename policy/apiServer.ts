@@ -1,4 +1,5 @@
 import { parse } from "yaml";
+import { documentType, fromLines } from "../base/sharedDocuments";
 import { isObject, known, type Resource } from "./resource";
 
 export const clusterType = "pulumi-kubeadm:index:KubeadmCluster";
@@ -11,22 +12,14 @@ export interface ApiServer {
     readonly flags: readonly string[];
 }
 
-/**
- * Whether a resource is the first control plane. Policies check only that one, since all have the same settings. Inside
- * a KubeadmCluster, the resource's name is prefixed with the component's name.
- */
-export function isFirstControlPlane({ type, name }: Resource): boolean {
-    return type === "kubeadm:index:Node" && /(^|-)control-plane-1$/.test(name);
-}
-
-/** Reads the API server's version and flags from a Pulumi resource: the first control plane, or a KubeadmCluster. */
+/** Reads the settings from the ClusterConfiguration document, or from the outputs of a KubeadmCluster. */
 export function apiServerOf(resource: Resource): ApiServer | undefined {
     if (resource.type === clusterType) {
         // The cast is safe: KubeadmCluster either omits this output or registers a plain ApiServer value.
         return known(resource.props, "apiServer") as ApiServer | undefined;
     }
-    const text = isFirstControlPlane(resource) ? known(resource.props, "clusterConfiguration") : undefined;
-    const configuration: unknown = typeof text === "string" ? parse(text) : undefined;
+    const text = resource.type === documentType ? known(resource.props, "clusterConfiguration") : undefined;
+    const configuration: unknown = typeof text === "string" ? parse(fromLines(text)) : undefined;
     if (!isObject(configuration)) {
         return undefined;
     }

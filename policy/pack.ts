@@ -6,8 +6,8 @@ import { rules } from "./rules";
 const defaultDays = 90;
 const daysSchema = { properties: { days: { type: "integer" as const, minimum: 0, default: defaultDays } } };
 
-/** The names of the control planes whose API server settings have been checked in this run. */
-const checkedNodes = new Set<string>();
+/** The names of the Document components whose API server settings have been checked in this run. */
+const checkedDocuments = new Set<string>();
 
 new PolicyPack("kubeadm-policy", { policies: rules.map(policyOf) });
 
@@ -21,7 +21,7 @@ function policyOf(rule: Rule): ResourceValidationPolicy {
         ...(checksApiServer ? { validateStack: checkRemainingClusters(rule) } : {}),
         validateResource: (resource, reportViolation) => {
             if (checksApiServer && apiServerOf(resource) !== undefined) {
-                checkedNodes.add(resource.name);
+                checkedDocuments.add(resource.name);
             }
             for (const problem of problems(resource, settingsOf(resource.getConfig()))) {
                 reportViolation(problem);
@@ -37,7 +37,7 @@ function policyOf(rule: Rule): ResourceValidationPolicy {
 function checkRemainingClusters({ problems }: Rule): StackValidation {
     return (stack, reportViolation) => {
         for (const resource of stack.resources) {
-            if (resource.type === clusterType && !checkedNodes.has(`${resource.name}-control-plane-1`)) {
+            if (resource.type === clusterType && !checkedDocuments.has(`${resource.name}-cluster-configuration`)) {
                 for (const problem of problems(resource, settingsOf(stack.getConfig()))) {
                     reportViolation(problem, resource.urn);
                 }

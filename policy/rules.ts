@@ -1,5 +1,6 @@
 import { parseAllDocuments } from "yaml";
-import { apiServerOf, isFirstControlPlane } from "./apiServer";
+import { documentType } from "../base/sharedDocuments";
+import { apiServerOf } from "./apiServer";
 import { endOfLife } from "./endOfLife";
 import { isObject, known, type Resource, type Rule } from "./resource";
 
@@ -116,7 +117,7 @@ export const rules: readonly Rule[] = [
         description: "Each image has a version, so that all nodes run the same image and a restart changes nothing.",
         enforcementLevel: "mandatory",
         problems: (resource) =>
-            resource.type === "kubeadm:index:Addon" || isFirstControlPlane(resource)
+            resource.type === "kubeadm:index:Addon" || resource.type === documentType
                 ? imagesIn([known(resource.props, "manifest"), known(resource.props, "patches")])
                       .filter((image) => !hasVersion(image))
                       .map(
@@ -162,8 +163,11 @@ function imagesIn(value: unknown): string[] {
     );
 }
 
+/** The maps and lists in a YAML text. A plain string is left out, because it would parse to itself without end. */
 function documentsIn(text: string): unknown[] {
-    return parseAllDocuments(text).map((document) => document.toJS() as unknown);
+    return parseAllDocuments(text)
+        .map((document) => document.toJS() as unknown)
+        .filter((value) => typeof value === "object");
 }
 
 /** Whether an image has a digest, or a tag other than `latest`. A registry's port is not a tag. */

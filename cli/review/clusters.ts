@@ -1,5 +1,6 @@
 import { componentType } from "../../components/kubeadmCluster/findInState";
 import { byNumber } from "./names";
+import type { ClusterSteps } from "./nodes";
 import { type Diagnostic, nameOf, parentOf, type Preview, type Step, typeOf, typesOf } from "./preview";
 
 /** The part of a preview that belongs to one cluster. */
@@ -9,6 +10,8 @@ export interface ClusterPreview {
     /** Its `clusterName`, if the preview has it. */
     readonly clusterName: string | undefined;
     readonly steps: readonly Step[];
+    /** The URNs of the resources that the program declares, including the unchanged ones. */
+    readonly declared: readonly string[];
     readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -38,10 +41,14 @@ export function splitByCluster({ steps, diagnostics, plan }: Preview): SplitPrev
     const componentOf = (urn = "") => findComponent(urn, parents, names);
     const isOther = ({ urn }: Step): boolean => names.length > 0 && !isClusterResource(urn);
     const clusterUrns = urns.filter((urn) => typeOf(urn) === "kubeadm:index:Cluster");
+    const declared = Object.entries(plan?.resourcePlans ?? {}).flatMap(([urn, { goal }]) =>
+        goal === undefined ? [] : [urn],
+    );
     const partOf = (name: string | undefined): ClusterPreview => ({
         name,
         clusterName: clusterUrns.filter((urn) => componentOf(urn) === name).map(nameOf)[0],
         steps: steps.filter((step) => !isOther(step) && componentOf(step.urn) === name),
+        declared: declared.filter((urn) => componentOf(urn) === name),
         diagnostics: diagnostics.filter(({ urn }) => componentOf(urn) === name),
     });
     return {
@@ -53,9 +60,9 @@ export function splitByCluster({ steps, diagnostics, plan }: Preview): SplitPrev
 }
 
 /** A cluster's steps without the component's prefix in their names: `prod-worker-1` becomes `worker-1`. */
-export function withoutPrefix({ name: component, steps }: ClusterPreview): readonly Step[] {
+export function withoutPrefix({ name: component, steps, declared }: ClusterPreview): ClusterSteps {
     if (component === undefined) {
-        return steps;
+        return { steps, declared };
     }
     const strip = (urn: string): string => {
         const name = nameOf(urn);
@@ -64,12 +71,13 @@ export function withoutPrefix({ name: component, steps }: ClusterPreview): reado
     };
     const inState = (state: Step["newState"]) =>
         state?.parent === undefined ? state : { ...state, parent: strip(state.parent) };
-    return steps.map(({ op, urn, oldState, newState }) => ({
+    const stripped = steps.map(({ op, urn, oldState, newState }) => ({
         op,
         urn: strip(urn),
         oldState: inState(oldState),
         newState: inState(newState),
     }));
+    return { steps: stripped, declared: declared.map(strip) };
 }
 
 /**

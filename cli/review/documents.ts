@@ -1,8 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { structuredPatch } from "diff";
 import { stringify } from "yaml";
+import { fromLines } from "../../base/sharedDocuments";
+import { type Description, descriptions } from "./descriptions";
 import { byFirstNode, byNumber } from "./names";
-import { machineOf, type Step, typeOf } from "./preview";
+import type { ClusterSteps } from "./nodes";
 
 /** The diff of one configuration document, such as KubeletConfiguration, and the machines that get this diff. */
 export interface DocumentChange {
@@ -17,15 +19,14 @@ export interface DocumentChange {
 /** Number of context lines around a change. */
 const context = 2;
 
-/** Matches the Pulumi component types whose inputs are configuration documents or manifests. */
-const typesWithDocuments = /^kubeadm:index:/;
-
-/** Inputs that identify a node and are not documents. */
-const notDocuments = ["address", "role"];
+/** Inputs that are not part of a machine's configuration. */
+const notDocuments = ["address", "role", "maxUnavailable"];
 
 /** The changed documents of existing nodes, etcd members and load balancers. Identical changes are merged. */
-export function documentChanges(steps: readonly Step[]): DocumentChange[] {
-    const changes = steps.filter(isChangedComponent).flatMap((step) => changesOf(step));
+export function documentChanges(cluster: ClusterSteps): DocumentChange[] {
+    const changes = descriptions(cluster)
+        .sort((one, other) => byNumber(one.name, other.name))
+        .flatMap(changesOf);
     const groups = new Map<string, Change[]>();
     for (const change of changes) {
         const key = JSON.stringify([change.document, change.lines.filter(isChange)]);
@@ -45,24 +46,19 @@ interface Change {
     readonly lines: readonly string[];
 }
 
-function isChangedComponent({ op, urn }: Step): boolean {
-    return op === "update" && typesWithDocuments.test(typeOf(urn));
-}
-
-function changesOf({ urn, oldState, newState }: Step): Change[] {
-    const [before, after] = [oldState?.inputs ?? {}, newState?.inputs ?? {}];
+function changesOf({ name, before, after }: Description): Change[] {
     // Show no diff for an addon that is installed or removed, since it would be the whole manifest.
     if (before["manifest"] === "" || after["manifest"] === "") {
         return [];
     }
     const keys = Object.keys({ ...before, ...after }).filter((key) => !notDocuments.includes(key));
-    return keys.flatMap((key) => {
+    return keys.sort().flatMap((key) => {
         // A document is unknown in a preview if, for example, it contains the address of a machine being replaced.
         const isUnknown = after[key] === pulumi.runtime.unknownValue;
         const lines = isUnknown
             ? ["  (the new content is known only during the update)"]
             : diffOf(textOf(before[key]), textOf(after[key]));
-        return lines.length === 0 ? [] : [{ node: machineOf(urn), document: titleOf(key), lines }];
+        return lines.length === 0 ? [] : [{ node: name, document: titleOf(key), lines }];
     });
 }
 
@@ -77,7 +73,7 @@ function titleOf(key: string): string {
 function textOf(value: unknown): string {
     const isEmpty =
         value === undefined || (typeof value === "object" && value !== null && Object.keys(value).length === 0);
-    return isEmpty ? "" : typeof value === "string" ? value : stringify(value);
+    return isEmpty ? "" : typeof value === "string" ? fromLines(value) : stringify(value);
 }
 
 function diffOf(before: string, after: string): string[] {

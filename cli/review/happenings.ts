@@ -1,12 +1,14 @@
 import { announcementsIn } from "../../components/changes/announcement";
-import { removalEffects } from "../../components/changes/removalEffects";
 import { allMachines } from "../../components/changes/restores";
 import { componentType } from "../../components/kubeadmCluster/findInState";
-import { type Effect, effectOn } from "../../config/effects";
+import type { Effect } from "../../config/effects";
 import { byFirstNode, byNumber } from "./names";
+import { type ClusterSteps, newNodes } from "./nodes";
 import { machineOf, nameOf, parentOf, type Preview, type Step, typeOf } from "./preview";
+import { unannouncedRemovals } from "./removals";
+import { reruns } from "./reruns";
 import { awsChanges, otherChanges, type ResourceChange } from "./resources";
-import { inUpdateOrder, kindOf } from "./updateOrder";
+import { inUpdateOrder } from "./updateOrder";
 
 /** One numbered line of a review: a change, and the machines or resources that it applies to. */
 export interface Happening {
@@ -26,33 +28,31 @@ export interface Happening {
     readonly isFinal: boolean;
 }
 
-/** Types of the components that represent a machine. */
-const machineTypes = /^kubeadm:index:(Node|EtcdMember|LoadBalancer)$/;
-const platformMachineTypes = /^kubeadm:platforms:(Local|Host|Aws)Machine$/;
-
 /**
  * Lists one cluster's changes in the order in which `pulumi up` applies them: existing and new machines, then addons
  * and cloud resources, then removals.
  */
-export function happenings(preview: Preview): Happening[] {
+export function happenings(preview: Preview & ClusterSteps): Happening[] {
     const effects = announcementsIn(preview.diagnostics).flatMap(({ effect }) => effect ?? []);
     const announced = effects.filter(({ removes }) => !removes).map(happeningOf);
     const removals = effects.filter(({ removes }) => removes);
-    const machines = preview.steps.filter(({ urn }) => machineTypes.test(typeOf(urn)));
-    const members = machines.filter(({ urn }) => typeOf(urn) === "kubeadm:index:EtcdMember");
-    const nodes = machines.filter((step) => !members.includes(step));
+    const members = preview.steps.filter(({ urn }) => typeOf(urn) === "kubeadm:index:EtcdMember");
+    const balancers = preview.steps.filter(
+        ({ op, urn }) => op === "create" && typeOf(urn) === "kubeadm:index:LoadBalancer",
+    );
+    const joining = [...balancers.map(({ urn }) => machineOf(urn)), ...newNodes(preview.steps)].sort(byNumber);
     return [
         ...clusterDeletion(preview.steps),
         ...inUpdateOrder([
             ...announced,
-            ...(affectsAllMachines(announced) ? [] : repeatedSteps(preview.steps, announced)),
+            ...(affectsAllMachines(announced) ? [] : repeatedSteps(preview, announced)),
             ...group(members, "create", "joins etcd as a new member"),
-            ...group(nodes, "create", "joins the cluster"),
+            ...(joining.length === 0 ? [] : [happening(joining, "joins the cluster")]),
         ]),
         ...(affectsAllMachines(announced) ? [] : uploadChanges(preview.steps)),
         ...addonChanges(preview.steps),
         ...awsChanges(preview.steps).map(resourceHappening),
-        ...[...removals, ...unannouncedRemovals(preview.steps, removals)].map(happeningOf),
+        ...[...removals, ...unannouncedRemovals(preview, removals)].map(happeningOf),
     ];
 }
 
@@ -106,76 +106,20 @@ function happening(nodes: readonly string[], text: string, irreversible = false)
     return happeningOf({ nodes, text, cause: "", irreversible });
 }
 
-/**
- * Machine removals that Pulumi plans but the program did not log. This happens when a failed removal is retried: the
- * stack outputs no longer list the node, although some of its resources remain.
- */
-function unannouncedRemovals(steps: readonly Step[], announced: readonly Effect[]): Effect[] {
-    const deleted = steps.filter(({ op }) => op === "delete").map(({ urn }) => urn);
-    const names = new Set([
-        ...deleted.filter((urn) => machineTypes.test(typeOf(urn))).map(machineOf),
-        ...deleted
-            .filter((urn) => platformMachineTypes.test(typeOf(urn)))
-            .map((urn) => nameOf(urn).replace(/^machines-/, "")),
-    ]);
-    const left = [...names].filter((name) => !announced.some(({ nodes }) => nodes.includes(name))).sort(byNumber);
-    const of = (kind: ReturnType<typeof kindOf>): string[] => left.filter((name) => kindOf(name) === kind);
-    const removed = { member: of("member"), controlPlane: of("controlPlane"), worker: of("worker"), instances: [] };
-    const clears = deleted.some((urn) => typeOf(urn) === "kubeadm:platforms:HostMachine");
-    return [
-        ...removalEffects(removed, { clears }),
-        ...effectOn(of("support"), { text: "the machine is removed", irreversible: true }),
-    ];
-}
-
 function group(steps: readonly Step[], op: string, what: string): Happening[] {
     const nodes = steps.filter((step) => step.op === op).map(({ urn }) => machineOf(urn));
     return nodes.length === 0 ? [] : [happening(nodes.sort(byNumber), what)];
 }
 
 /** Lists scripts that rerun on machines with no logged configuration change, as after an upgrade of this package. */
-function repeatedSteps(steps: readonly Step[], announced: readonly Happening[]): Happening[] {
+function repeatedSteps(cluster: ClusterSteps, announced: readonly Happening[]): Happening[] {
     const known = new Set(announced.flatMap(({ nodes }) => nodes));
-    const createdOrDeleted = new Set(
-        steps.filter(({ op }) => op === "create" || op === "delete").map(({ urn }) => urn),
-    );
-    const byNode = new Map<string, string[]>();
-    for (const step of steps.filter((each) => typeOf(each.urn).startsWith("command:") && runsScript(each))) {
-        const parent = parentOf(step);
-        const node = machineOf(parent);
-        if (machineTypes.test(typeOf(parent)) && !known.has(node) && !createdOrDeleted.has(parent)) {
-            const name = nameOf(step.urn).replace(`${nameOf(parent)}-`, "");
-            byNode.set(node, [
-                ...new Set([...(byNode.get(node) ?? []), stepDescriptions[name] ?? `${name} runs again`]),
-            ]);
-        }
-    }
     const bySteps = new Map<string, string[]>();
-    for (const [node, names] of byNode) {
-        const list = names.join(", ");
+    for (const [node, list] of [...reruns(cluster)].filter(([name]) => !known.has(name))) {
         bySteps.set(list, [...(bySteps.get(list) ?? []), node]);
     }
     return [...bySteps].map(([list, nodes]) => happening(nodes.sort(byNumber), list)).sort(byFirstNode);
 }
-
-/** The review's description of each step when it runs again on an existing machine. */
-const stepDescriptions: Readonly<Record<string, string>> = {
-    haproxy: "HAProxy reloads, connections stay open",
-    membership: "its labels and taints are set",
-    prepare: "its operating system is checked, and reconfigured where needed",
-    sysctls: "its kernel parameters are set again, nothing restarts",
-    "sysctls-globs": "its kernel parameters are set again, nothing restarts",
-    settle: "its configuration is reconciled, and services restart if needed",
-};
-
-/** Whether Pulumi's operation on a Command resource runs its script. Some updates only store the new inputs. */
-function runsScript({ op, newState }: Step): boolean {
-    return op === "update"
-        ? newState?.inputs?.["update"] !== noOpCommand
-        : op === "replace" || op === "create-replacement";
-}
-
-const noOpCommand = "cat >/dev/null";
 
 /** Machines on which the upload of etcd snapshots to S3 is enabled, reconfigured or disabled. */
 function uploadChanges(steps: readonly Step[]): Happening[] {

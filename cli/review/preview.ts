@@ -81,6 +81,9 @@ export function nameOf(urn: string): string {
     return urn.split("::").slice(3).join("::");
 }
 
+/** Types of the components that represent a machine or a worker pool. */
+export const machineTypes = /^kubeadm:index:(Node|EtcdMember|LoadBalancer)$/;
+
 /** The name of the machine that a component represents. For a load balancer, the cluster-name prefix is removed. */
 export function machineOf(urn: string): string {
     const [balancer = "load-balancer"] = /load-balancer(-\d+)?$/.exec(nameOf(urn)) ?? [];

@@ -88,11 +88,11 @@ function labelOf({ components }: SplitPreview, name: string | undefined): string
 }
 
 function changesOf(part: ClusterPreview, cluster: string | undefined): Pick<Review, "happens" | "documents"> {
-    const steps = withoutPrefix(part);
+    const own = withoutPrefix(part);
     const label = cluster === undefined ? {} : { cluster };
     return {
-        happens: happenings({ steps, diagnostics: part.diagnostics }).map((each) => ({ ...label, ...each })),
-        documents: documentChanges(steps).map((each) => ({ ...label, ...each })),
+        happens: happenings({ ...own, diagnostics: part.diagnostics }).map((each) => ({ ...label, ...each })),
+        documents: documentChanges(own).map((each) => ({ ...label, ...each })),
     };
 }
 

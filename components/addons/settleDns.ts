@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Machine } from "../machine/machine";
-import { RemoteScript } from "../machine/remoteScript";
+import { idAsTrigger, RemoteScript } from "../machine/remoteScript";
 import { Script } from "../machine/script";
 import { nodeDnsPatch } from "./nodeDns";
 
@@ -27,7 +27,7 @@ export function settleDns(
         name,
         {
             connection: admin.connection,
-            identity: pulumi.all(members.map(({ id }) => id)).apply((ids) => ids.join(" ")),
+            identity: pulumi.all(members.map(idAsTrigger)).apply((ids) => ids.join(" ")),
             script,
             values: {
                 NODE: "the cluster",
@@ -37,6 +37,6 @@ export function settleDns(
             limitSeconds: 600,
             onUpdate: "run",
         },
-        { ...opts, dependsOn: [...members] },
+        { ...opts, dependsOn: [...members], hideDiffs: ["triggers"] },
     );
 }

@@ -16,6 +16,7 @@ import { keys } from "../../config/keys";
 import { staticPods } from "../../config/values/staticPods";
 import { parseVersion } from "../../config/values/version";
 import { enforcesBaseline } from "../../config/hardening";
+import { setsServingCertificate } from "../../config/kubeletCertificates";
 import { dataLoss } from "./dataLoss";
 import { changesKubeletFlags, kubeletFlagEffects } from "./registration";
 import { removalEffects } from "./removalEffects";
@@ -71,6 +72,7 @@ function effectsOnNodes(before: ClusterFacts, after: ClusterFacts): Effect[] {
         ...poolEffects(before, after),
         ...(platform.effects ?? []),
         ...renewalEffects(before, after),
+        ...workerRenewalEffects(before, after),
         ...replacementEffects(before, after),
         ...removals(before, after),
     ];
@@ -312,6 +314,17 @@ function renewalEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
     const due = Object.keys(after.renewals).filter((node) => after.renewals[node] !== before.renewals[node]);
     const text = "its certificates are renewed and its static pods restart, one node at a time";
     return effectOn(due, { text, ...apiServerRestart(before, after) }, "certificates expire soon");
+}
+
+function workerRenewalEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
+    const [from, to] = [before.workerCertificatesIssued, after.workerCertificatesIssued];
+    if (from === undefined || from === to || setsServingCertificate(after.settings.kubelet, after.settings.patches)) {
+        return [];
+    }
+    const due = staying(before.workerNodes, after.workerNodes).filter(
+        (name) => !setsServingCertificate(after.poolKubelets[poolOfName(name)] ?? {}),
+    );
+    return effectOn(due, "its kubelet's serving certificate is renewed, nothing restarts", "certificates expire soon");
 }
 
 function staying(before: readonly string[], after: readonly string[]): string[] {

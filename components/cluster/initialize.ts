@@ -8,6 +8,7 @@ import { type Machine, resourceNameOf } from "../machine/machine";
 import { StepServer } from "../machine/stepServer";
 import { admissionOf } from "../node/admission";
 import type { NodeArgs } from "../node/context";
+import { declareDocuments } from "../node/description";
 import { Node } from "../node/node";
 import { WorkerPool } from "../workers/workerPool";
 import type { PhaseArgs } from "./clusterArgs";
@@ -36,9 +37,10 @@ export function initialize(args: PhaseArgs, removalMarker: pulumi.Resource): Ini
         args.config.etcd === "stacked"
             ? undefined
             : new Etcd(`${name}-etcd`, { ...args, machines: etcdMachines, removalMarker, snapshotName }, { parent });
+    const dependsOn = declareDocuments(args.prefix ?? "", args.context, parent);
     const controlPlanes = machines
         .filter(({ role }) => role === "control-plane")
-        .map((machine) => new Node(resourceNameOf(machine), nodeArgs(machine, args), { parent }));
+        .map((machine) => new Node(resourceNameOf(machine), nodeArgs(machine, args), { parent, dependsOn }));
     const pools = workerPools(args);
     const nodes = [...controlPlanes, ...pools.flatMap(({ workers }) => workers)];
     const [first] = controlPlanes;
@@ -65,6 +67,7 @@ export function initialize(args: PhaseArgs, removalMarker: pulumi.Resource): Ini
 function workerPools(args: PhaseArgs): WorkerPool[] {
     const { config, machines, context, knownNodes, now, parent, prefix = "" } = args;
     const shared = {
+        config,
         context,
         knownNodes,
         now,

@@ -53,7 +53,7 @@ export class StateRecord extends pulumi.ComponentResource {
         const revision = new pulumi.Stash(
             `${name}-revision`,
             { input: { serial, digest } },
-            { parent: this, dependsOn: [...args.after] },
+            { parent: this, dependsOn: [...args.after], hideDiffs: ["input"] },
         );
         const record = new LocalScript(
             `${name}-record`,

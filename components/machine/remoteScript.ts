@@ -1,6 +1,7 @@
 import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
+import { withoutDependencies } from "../../base/withoutDependencies";
 import { type HttpProxy, throughProxy } from "./httpProxy";
 import type { Connection } from "./machine";
 import { ProgramStep } from "./programStep";
@@ -43,6 +44,7 @@ export class RemoteScript extends remote.Command {
     constructor(name: string, args: RemoteScriptArgs, opts: pulumi.CustomResourceOptions) {
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
         const stdin = pulumi.secret(stdinOf(args));
+        const followed = args.follows === undefined ? [] : [args.follows];
         super(
             name,
             {
@@ -51,10 +53,12 @@ export class RemoteScript extends remote.Command {
                 update: args.onUpdate === "run" ? commandLine("update", args.limitSeconds) : nothing,
                 ...(args.onDelete === "run" ? { delete: commandLine("delete", args.limitSeconds) } : {}),
                 stdin,
-                triggers: [args.identity ?? "", args.follows?.id ?? ""].filter((trigger) => trigger !== ""),
+                triggers: [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== ""),
                 addPreviousOutputInEnv: false,
             },
             pulumi.mergeOptions(opts, {
+                dependsOn: followed,
+                ...(followed.length === 0 ? {} : { hideDiffs: ["triggers"] }),
                 // Replace the step instead of updating it. After a failed update the Pulumi state would keep the old
                 // values, so reverting the change would not rerun the script. After a failed replacement the step is
                 // missing from the state, so it always reruns.
@@ -78,6 +82,14 @@ export class RemoteScript extends remote.Command {
         ]);
         return typeof ran === "string" && ran === desired;
     }
+}
+
+/**
+ * A resource's ID for the `triggers` of a step that also lists the resource in `dependsOn`. If the input itself had the
+ * dependency, Pulumi would delete the step along with the resource, and a preview would print all of its inputs.
+ */
+export function idAsTrigger({ id }: pulumi.CustomResource): pulumi.Output<string> {
+    return withoutDependencies(id);
 }
 
 function stdinOf({ script, values, httpProxy }: RemoteScriptArgs): pulumi.Output<string> {

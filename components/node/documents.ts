@@ -9,7 +9,8 @@ import { multiDocument } from "../../base/yamlDocument";
 export const patchesFolder = "pulumi-kubeadm/patches";
 /** The folder in which credential-provider.sh installs the kubelet's credential provider. */
 const credentialProviders = "/usr/local/lib/pulumi-kubeadm/credential-providers";
-const patchesDirectory = `/etc/kubernetes/${patchesFolder}`;
+/** The absolute path of the folder for kubeadm patches. */
+export const patchesDirectory = `/etc/kubernetes/${patchesFolder}`;
 
 /** kubeadm's ClusterConfiguration, as YAML. */
 export function clusterDocument(context: JoiningContext): pulumi.Output<string> {

@@ -5,7 +5,6 @@ import { initRecord } from "../machine/initRecord";
 import type { NodeArgs } from "./context";
 import {
     admitValues,
-    describe,
     drainValues,
     hasEtcd,
     initValues,
@@ -15,6 +14,7 @@ import {
     prepareValues,
     settleValues,
 } from "./steps";
+import { describeControlPlane } from "./description";
 import { encryptionStep } from "./encryption";
 import { needsServingCertificate } from "./serving";
 import { sysctlStep } from "./sysctls";
@@ -76,7 +76,7 @@ export class Node extends pulumi.ComponentResource {
         args: NodeArgs,
         opts?: pulumi.ComponentResourceOptions,
     ) {
-        super("kubeadm:index:Node", name, describe(args), opts);
+        super("kubeadm:index:Node", name, describeControlPlane(args), opts);
         this.args = needsServingCertificate(args) ? { ...args, serving: this.issueServingCertificate(args) } : args;
         const script = prepareControlPlane;
         const values = { ...prepareValues(args), ...podNetworkValues(args) };

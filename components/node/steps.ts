@@ -8,11 +8,10 @@ import { containerdValues, loginSettings, proxyEnvironment } from "./containerd"
 import { type Discovery, joinConfiguration, kubeletArgList } from "./kubeadmConfig";
 import { type JoiningArgs, type NodeArgs, type NodeContext, resolvConfOf } from "./context";
 import { downloadValues } from "../machine/downloads";
-import { certSANs, clusterDocument, initDocuments, joinDocument, patchesFolder, registration } from "./documents";
-import { describeProxy } from "../machine/httpProxy";
+import { certSANs, initDocuments, patchesFolder, registration } from "./documents";
 import { nodeNameOf } from "../machine/machine";
 import { mirrorValues } from "./registryMirrors";
-import { needsServingCertificate, servingFiles, servingPatch } from "./serving";
+import { servingFiles, servingPatch } from "./serving";
 import type { Values } from "../machine/remoteScript";
 import { flannelImages, metricsServerImage, networkPoliciesImage, nodeImages, software } from "../../base/software";
 
@@ -32,39 +31,6 @@ const kubeletFlagsMarker = {
 };
 const tokenIdLength = 6;
 const tokenMinutes = 60;
-
-/** The inputs of the Node component: a readable description that a preview compares field by field. */
-export function describe(args: NodeArgs): pulumi.Inputs {
-    const { machine, role, labels, taints, kubelet, context } = args;
-    const own = Object.keys(kubelet).length === 0 ? {} : { kubelet };
-    const containerd = [context.containerd, args.containerd].filter((text) => text !== "");
-    const registryLogins = Object.keys(context.registryLogins);
-    const registryCas = Object.keys(context.registryCas);
-    const images = {
-        ...(containerd.length === 0 ? {} : { containerd }),
-        ...(Object.keys(context.registryMirrors).length === 0 ? {} : { registryMirrors: context.registryMirrors }),
-        ...(registryCas.length === 0 ? {} : { registryCas }),
-        ...(registryLogins.length === 0 ? {} : { registryLogins }),
-        ...describeProxy(context.httpProxy),
-    };
-    const sysctls = Object.keys(context.sysctls).length === 0 ? {} : { sysctls: context.sysctls };
-    const settings = {
-        ...own,
-        patches: { ...(needsServingCertificate(args) ? servingPatch : {}), ...patchesOf(args) },
-        ...images,
-        ...sysctls,
-    };
-    const common = { role, address: machine.address, labels, taints, ...settings };
-    const documents = { kubeletConfiguration: context.kubelet, nodeConfiguration: joinDocument(args) };
-    return role === "worker"
-        ? { ...common, kubernetesVersion: context.clusterConfiguration.kubernetesVersion, ...documents }
-        : {
-              ...common,
-              clusterConfiguration: clusterDocument(context),
-              ...documents,
-              kubeProxyConfiguration: context.kubeProxy,
-          };
-}
 
 /** Whether an etcd member runs on the node. */
 export function hasEtcd({ role, context }: JoiningArgs): boolean {
@@ -297,7 +263,7 @@ function noProxyHosts({ machine, role, context }: JoiningArgs): pulumi.Output<st
 }
 
 /** The kubeadm patches for a node. A worker gets only the kubelet patches. */
-function patchesOf({ role, context }: Pick<JoiningArgs, "role" | "context">): Record<string, string> {
+export function patchesOf({ role, context }: Pick<JoiningArgs, "role" | "context">): Record<string, string> {
     const all = Object.entries(context.patches);
     return Object.fromEntries(
         role === "worker" ? all.filter(([file]) => file.startsWith("kubeletconfiguration")) : all,

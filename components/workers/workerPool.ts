@@ -2,10 +2,12 @@ import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { resolveKnown, resolveOutputs } from "../../base/resolveOutputs";
 import { withoutDependencies } from "../../base/withoutDependencies";
+import type { ClusterConfig } from "../../config/clusterConfig";
 import type { Pool } from "../../config/pools";
 import { ProgramStep } from "../machine/programStep";
 import { type RemoteScript, succeeds } from "../machine/remoteScript";
 import type { NodeArgs, NodeContext } from "../node/context";
+import { describePool } from "../node/description";
 import type { JoinArgs } from "../node/node";
 import { withProgress } from "./progress";
 import { formatRevisions, type Revision } from "./revisions";
@@ -14,6 +16,7 @@ import { logProgress, Worker, type WorkerRuntime } from "./worker";
 import { revisionOf } from "./workerScripts";
 
 export interface WorkerPoolArgs extends WorkerRuntime {
+    readonly config: ClusterConfig;
     readonly pool: Pool;
     readonly nodes: readonly NodeArgs[];
     readonly context: NodeContext;
@@ -37,7 +40,7 @@ export class WorkerPool extends pulumi.ComponentResource {
         opts: pulumi.ComponentResourceOptions,
     ) {
         // Never change this type. It is part of the workers' URNs, and Pulumi would remove every worker from the cluster.
-        super("kubeadm:index:Node", `${name}-pool`, {}, opts);
+        super("kubeadm:index:Node", `${name}-pool`, describePool(args.pool, args.config, args.context), opts);
         this.workers = args.nodes.map((node) => new Worker(node, args, this));
     }
 

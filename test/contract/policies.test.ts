@@ -121,8 +121,8 @@ describe("the policy pack, as the real engine runs it", function () {
             // The simulation has one ownership record for both clusters, and the other cluster would refuse it.
             stack.simulate("record", undefined);
 
-            const node = "plain-control-plane-1";
-            assert.deepEqual(violations({}), [`audit-log ${node}`, `secrets-in-etcd ${node}`]);
+            const document = "plain-cluster-configuration";
+            assert.deepEqual(violations({}), [`audit-log ${document}`, `secrets-in-etcd ${document}`]);
         });
 
         it("accepts the stack once both clusters are hardened", () => {

@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { differences } from "../../cli/review/against";
 import { readPreview } from "../../cli/review/preview";
 import { type Review, reviewOf } from "../../cli/review/review";
 import { text } from "../../cli/review/text";
 import { EventLog } from "../e2e/support/events";
 import { fatesIn, fatesSaid } from "../e2e/support/fates";
+import { previousRelease, programOf } from "../support/earlierRelease";
 import { snapshot, snapshotFile } from "../support/snapshot";
 import { requireEngine } from "./support/requireEngine";
 import { StandInStack } from "./support/standInStack";
@@ -379,15 +380,6 @@ describe("the review of an edit, as the real engine previews it", function () {
             stack.remove();
         });
 
-        it("have the same changed flag, which is in the few lines of its diff that begin with a sign", () => {
-            const diff = stack.diff({ ...config, apiServerExtraArgs: { "max-requests-inflight": "500" } });
-
-            const lines = diff.split("\n").filter((line) => /^ *[~+-]/.test(line));
-            assert.ok(lines.length <= 60, lines.join("\n"));
-            const flags = lines.filter((line) => /^ *\+ name : "max-requests-inflight"$/.test(line));
-            assert.equal(flags.length, 3, lines.join("\n"));
-        });
-
         it("have the same order, where machines of each kind come and change", () => {
             const edit = { etcdNodes: 5, controlPlaneNodes: 5, kubelet: { maxPods: 50 } };
             const { happens } = reviewOf("dev", readPreview(stack.preview({ ...config, ...edit })));
@@ -407,6 +399,32 @@ describe("the review of an edit, as the real engine previews it", function () {
             );
             assert.deepEqual(fatesIn(events.steps(), happens), said);
         });
+    });
+
+    it("reconciles the workers of an earlier release, and removes none", function () {
+        const earlier = programOf(previousRelease, this);
+        const stack = new StandInStack();
+        const { program } = stack;
+        try {
+            stack.program = earlier;
+            stack.up({});
+            stack.program = program;
+
+            const { happens, steps } = reviewOf("dev", readPreview(stack.preview({})));
+
+            assert.ok(steps.includes("delete worker-1") && steps.includes("delete machines-worker-1"));
+            assert.deepEqual(
+                happens.filter(({ isFinal, what }) => isFinal || what.includes("joins")),
+                [],
+            );
+            assert.match(
+                happens.find(({ nodes }) => nodes.join() === "worker-1,worker-2")?.what ?? "",
+                /is reconciled/,
+            );
+        } finally {
+            stack.remove();
+            rmSync(earlier, { recursive: true });
+        }
     });
 
     describe("is kept to", () => {

@@ -59,11 +59,7 @@ describe("the review of a stack with two components, as the real engine previews
             /^Command server-prod-eu-worker-1: is replaced$/,
         ]);
         assertLines(review.advice, [/^\[prod\] .*SSH/, /^\[prod-eu\] .*SSH/]);
-        assert.deepEqual(review.documents.map(title), [
-            "[prod] ClusterConfiguration of control-plane-1",
-            "[prod-eu] NodeConfiguration of worker-1",
-        ]);
-        assert.deepEqual(review.documents[1]?.diff, ["  (the new content is known only during the update)"]);
+        assert.deepEqual(review.documents.map(title), ["[prod] ClusterConfiguration of control-plane-1"]);
         assertLines(reviewOf("dev", preview, "europe").happens.map(sentence), [/^\[prod-eu\] worker-1: /]);
         assert.deepEqual(differences(review, reviewOf("dev", previewOf(edit))), []);
     });

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { stringify } from "yaml";
+import { asLines, documentType } from "../../base/sharedDocuments";
 import { kubernetesParts } from "../../base/software";
 import { endOfLife } from "../../policy/endOfLife";
 import type { Resource } from "../../policy/resource";
@@ -101,9 +102,16 @@ const cases: readonly Case[] = [
     {
         title: "an image without a version",
         rule: "image-versions",
-        props: { patches: { "etcd.yaml": "spec: { containers: [{ image: 'registry:5000/etcd' }] }" } },
+        props: {
+            patches: asLines(stringify({ "etcd.yaml": "spec: { containers: [{ image: 'registry:5000/etcd' }] }" })),
+        },
         expected:
             /^the image registry:5000\/etcd has no version; add a version tag, such as registry:5000\/etcd:1\.2\.3$/,
+    },
+    {
+        title: "a value that mentions images",
+        rule: "image-versions",
+        props: { patches: asLines(stringify({ "a.yaml": "name: image-cache" })) },
     },
     {
         title: "an image that moves",
@@ -115,32 +123,21 @@ const cases: readonly Case[] = [
     {
         title: "images with a tag or a digest",
         rule: "image-versions",
-        props: { patches: { "a.yaml": "[{ image: 'a:5000/b:v1' }, { image: 'a@sha256:00' }]" } },
+        props: { patches: asLines(stringify({ "a.yaml": "[{ image: 'a:5000/b:v1' }, { image: 'a@sha256:00' }]" })) },
     },
 ];
 
 describe("a rule of the policy pack", () => {
-    cases.forEach(({ title, rule, type = "kubeadm:index:Node", props, expected }) => {
+    cases.forEach(({ title, rule, type = documentType, props, expected }) => {
         it(`${rule} ${expected === undefined ? "accepts" : "reports"} ${title}`, () => {
             const found = rules.find(({ name }) => name === rule);
 
-            const problems = found?.problems({ type, name: "control-plane-1", props }, { now: today, days: 90 });
+            const problems = found?.problems({ type, name: "document", props }, { now: today, days: 90 });
 
             assert.equal(problems?.length, expected === undefined ? 0 : 1, problems?.join("\n"));
             assert.match(problems[0] ?? "", expected ?? /^$/);
         });
     });
-
-    cases
-        .filter(({ type }) => type === undefined)
-        .forEach(({ title, rule, props }) => {
-            it(`${rule} treats ${title} alike in a KubeadmCluster, and checks only its first control plane`, () => {
-                const problems = (name: string) => problemsOf(rule, { type: "kubeadm:index:Node", name, props });
-
-                assert.deepEqual(problems("prod-control-plane-1"), problems("control-plane-1"));
-                assert.deepEqual([...problems("prod-control-plane-2"), ...problems("prod-control-plane-11")], []);
-            });
-        });
 
     for (const [apiServer, expected] of [
         [{ version: "v1.35.9", flags: [] }, ["secrets-in-etcd", "audit-log", "kubernetes-end-of-life"]],
@@ -169,8 +166,8 @@ describe("a rule of the policy pack", () => {
             },
         );
 
-        for (const type of ["kubeadm:index:Node", "command:remote:Command", ingress, "kubeadm:platforms:AwsNetwork"]) {
-            const resource = { type, name: "control-plane-1", props };
+        for (const type of [documentType, "command:remote:Command", ingress, "kubeadm:platforms:AwsNetwork"]) {
+            const resource = { type, name: "document", props };
             assert.deepEqual(
                 rules.flatMap(({ problems }) => problems(resource, { now: today, days: 90 })),
                 [],
@@ -192,9 +189,9 @@ function problemsOf(rule: string, resource: Resource): string[] {
 }
 
 function withFlags(...extraArgs: readonly object[]): Record<string, unknown> {
-    return { clusterConfiguration: stringify({ apiServer: { extraArgs } }) };
+    return { clusterConfiguration: asLines(stringify({ apiServer: { extraArgs } })) };
 }
 
 function withVersion(kubernetesVersion: string): Record<string, unknown> {
-    return { clusterConfiguration: stringify({ kubernetesVersion }) };
+    return { clusterConfiguration: asLines(stringify({ kubernetesVersion })) };
 }

@@ -56,22 +56,18 @@ const prod = clusterOf("prod");
 const eu = clusterOf("prod-eu", "europe", resource("my:index:Site", "site"));
 const restart = { effect: { nodes: ["worker-1"], text: "the kubelet restarts", cause: "kubelet" } };
 const server = (name: string, parent?: Resource) => resource("hcloud:index/server:Server", name, parent);
-const maxPods = (node: Resource) => step("update", node, {}, { kubeletConfiguration: { maxPods: 50 } });
+const maxPods = ({ node }: Cluster) => step("update", node("worker-pool"), {}, { kubelet: { maxPods: 50 } });
 const settle = (node: Resource) =>
     step("update", resource("command:remote:Command", `${node.urn.split("::")[3] ?? ""}-settle`, node));
 
 const cases: readonly { title: string; preview: Preview; only?: string; expected: readonly string[] }[] = [
     {
         title: "counts a machine once, and names it without the component's prefix",
-        preview: previewOf(
-            [prod],
-            [maxPods(prod.node("worker-1")), settle(prod.node("worker-1"))],
-            [prod.log(restart)],
-        ),
+        preview: previewOf([prod], [maxPods(prod), settle(prod.node("worker-1"))], [prod.log(restart)]),
         expected: [
             "dev: changes 1 machine",
             "1. worker-1: the kubelet restarts (kubelet)",
-            "KubeletConfiguration of worker-1",
+            "kubelet of worker-1",
             "+maxPods: 50",
         ],
     },
@@ -104,7 +100,7 @@ const cases: readonly { title: string; preview: Preview; only?: string; expected
         title: "keeps apart the machines, effects, advice and documents of two clusters",
         preview: previewOf(
             [prod, eu],
-            [maxPods(eu.node("worker-1")), settle(eu.node("worker-1")), maxPods(prod.node("worker-1"))],
+            [maxPods(eu), settle(eu.node("worker-1")), maxPods(prod)],
             [eu.log({ advice: "back up first" }), prod.log(restart)],
         ),
         expected: [
@@ -112,9 +108,9 @@ const cases: readonly { title: string; preview: Preview; only?: string; expected
             "advice: [prod-eu] back up first",
             "1. [prod] worker-1: the kubelet restarts (kubelet)",
             "2. [prod-eu] worker-1: its configuration is reconciled",
-            "[prod] KubeletConfiguration of worker-1",
+            "[prod] kubelet of worker-1",
             "+maxPods: 50",
-            "[prod-eu] KubeletConfiguration of worker-1",
+            "[prod-eu] kubelet of worker-1",
             "+maxPods: 50",
         ],
     },
@@ -135,7 +131,7 @@ const cases: readonly { title: string; preview: Preview; only?: string; expected
             [
                 step(
                     "update",
-                    prod.node("worker-1"),
+                    prod.node("control-plane-1"),
                     { nodeConfiguration: { a: 1 } },
                     { nodeConfiguration: "04da6b54-80e4-46f7-96ec-b56ff0331ba9" },
                 ),
@@ -143,7 +139,7 @@ const cases: readonly { title: string; preview: Preview; only?: string; expected
         ),
         expected: [
             "dev: changes 1 machine",
-            "NodeConfiguration of worker-1",
+            "NodeConfiguration of control-plane-1",
             "(the new content is known only during the update)",
         ],
     },
@@ -192,7 +188,7 @@ const cases: readonly { title: string; preview: Preview; only?: string; expected
         only,
         preview: previewOf(
             [prod, eu],
-            [step("create", eu.node("worker-2")), maxPods(prod.node("worker-1")), step("replace", server("a"))],
+            [step("create", eu.node("worker-2")), maxPods(prod), step("replace", server("a"))],
             [prod.log(restart), prod.log({ advice: "back up first" })],
         ),
         expected: [

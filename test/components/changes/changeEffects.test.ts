@@ -314,6 +314,18 @@ describe("the effect of a change is", () => {
         ]);
     });
 
+    it("a renewal of the serving certificates that it issued to workers", () => {
+        const own = { tlsCertFile: "/etc/own.crt", tlsPrivateKeyFile: "/etc/own.key" };
+        const cluster = clusterOf({ workerPools: { gpu: { count: 1, kubelet: own } } });
+        const issued = (workerCertificatesIssued: string) => ({ ...cluster, workerCertificatesIssued });
+
+        assert.deepEqual(effectLines(issued("2025-12-01"), issued("2026-11-21")), [
+            "worker-1, worker-2: its kubelet's serving certificate is renewed, nothing restarts (certificates expire soon)",
+        ]);
+        assert.deepEqual(effectLines(issued("2025-12-01"), issued("2025-12-01")), []);
+        assert.deepEqual(effectLines(cluster, issued("2026-11-21")), []);
+    });
+
     it("a replacement of the nodes listed in replace", () => {
         const before = { ...clusterOf({}), generations: { "worker-1": 1 } };
         const asked = { "control-plane-1": 1, "worker-1": 1, "worker-2": 1, "worker-3": 1 };

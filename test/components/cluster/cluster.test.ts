@@ -17,6 +17,7 @@ import { configOf } from "../../support/configOf";
 import { firstUpdate, newData } from "../../support/firstUpdate";
 import { type MockPulumi, mockPulumi, type RegisteredResource, valueOf } from "../../support/mockPulumi";
 import { allSteps, scriptOf, stepOf } from "../../support/steps";
+import { sharedDocument } from "../../support/sharedDocument";
 
 const controlPlanes = ["control-plane-1", "control-plane-2", "control-plane-3"];
 const workers = ["worker-1", "worker-2"];
@@ -577,18 +578,8 @@ describe("the description of a node", () => {
         const engine = await makeCluster({ apiServerExtraArgs: { profiling: "false" } });
 
         const { inputs } = await engine.resource("control-plane-1");
-        assert.deepEqual(Object.keys(inputs).sort(), [
-            "address",
-            "clusterConfiguration",
-            "kubeProxyConfiguration",
-            "kubeletConfiguration",
-            "labels",
-            "nodeConfiguration",
-            "patches",
-            "role",
-            "taints",
-        ]);
-        const { apiServer } = parse(String(inputs.clusterConfiguration)) as { apiServer: unknown };
+        assert.deepEqual(Object.keys(inputs).sort(), ["address", "labels", "nodeConfiguration", "role", "taints"]);
+        const { apiServer } = parse(await sharedDocument(engine, "cluster-configuration")) as { apiServer: unknown };
         assert.deepEqual(apiServer, {
             certSANs: ["127.0.0.1"],
             extraArgs: [
@@ -602,7 +593,7 @@ describe("the description of a node", () => {
     it("shows the kube-proxy settings merged over the platform's, and passes them to its steps", async () => {
         const engine = await makeCluster({ kubeProxy: { conntrack: { min: 1 }, metricsBindAddress: "0.0.0.0:10249" } });
 
-        const document = String((await engine.resource("control-plane-1")).inputs.kubeProxyConfiguration);
+        const document = await sharedDocument(engine, "kube-proxy-configuration");
         assert.deepEqual(parse(document), {
             apiVersion: "kubeproxy.config.k8s.io/v1alpha1",
             kind: "KubeProxyConfiguration",
@@ -619,7 +610,7 @@ describe("the description of a node", () => {
         const registryMirrors = { "docker.io": ["https://mirror.example.com"] };
         const engine = await makeCluster({ registryMirrors });
 
-        assert.deepEqual((await engine.resource("worker-1")).inputs.registryMirrors, registryMirrors);
+        assert.deepEqual((await engine.resource("worker-pool")).inputs.registryMirrors, registryMirrors);
         for (const step of ["worker-1-prepare", "worker-1-settle", "control-plane-1-settle"]) {
             assert.match(await scriptOf(engine, step), /^REGISTRIES=\('docker\.io'\)$/m, step);
         }
@@ -635,13 +626,13 @@ describe("the description of a node", () => {
         };
         const engine = await makeCluster({ patches });
 
-        assert.deepEqual((await engine.resource("control-plane-1")).inputs.patches, {
+        assert.deepEqual(parse(await sharedDocument(engine, "control-plane-patches")), {
             ...corednsPatch(patches, false),
             ...kubeProxyPatch({ kubernetesVersion: "1.37.1", kubeProxyMode: "auto" }),
             ...servingPatch,
             ...patches,
         });
-        assert.deepEqual((await engine.resource("worker-1")).inputs.patches, { ...servingPatch, ...kubelet });
+        assert.deepEqual((await engine.resource("worker-pool")).inputs.patches, { ...servingPatch, ...kubelet });
         for (const step of ["worker-1-join", "worker-1-settle"]) {
             assert.match(
                 await scriptOf(engine, step),
@@ -676,7 +667,7 @@ describe("the description of a node", () => {
             assert.match(stdin, /'s3cret'/, step);
         }
         assert.doesNotMatch(await scriptOf(engine, "worker-1-settle"), /s3cret/);
-        const { inputs } = await engine.resource("control-plane-2");
+        const { inputs } = await engine.resource("control-plane-patches");
         assert.match(JSON.stringify(inputs), /kube-apiserver-controlPlaneFiles\.json/);
         assert.doesNotMatch(JSON.stringify(inputs), /s3cret/);
     });
@@ -686,9 +677,9 @@ describe("the description of a node", () => {
             nodes: { "worker-2": { labels: { disk: "ssd" }, taints: ["a:NoExecute"] } },
         });
 
-        const { inputs } = await engine.resource("worker-2");
+        const { inputs } = await engine.resource("worker-pool");
         assert.equal("clusterConfiguration" in inputs, false);
-        assert.deepEqual([inputs.labels, inputs.taints], [{ disk: "ssd" }, ["a:NoExecute"]]);
+        assert.deepEqual(inputs.nodes, { "worker-2": { labels: { disk: "ssd" }, taints: ["a:NoExecute"] } });
         assert.equal(inputs.kubernetesVersion, "1.37.1");
     });
 });

@@ -13,6 +13,7 @@ import { firstUpdate, newData } from "../../support/firstUpdate";
 import { type MockPulumi, mockPulumi, valueOf } from "../../support/mockPulumi";
 import { toS3 } from "../../support/s3";
 import { allSteps, scriptOf } from "../../support/steps";
+import { sharedDocument } from "../../support/sharedDocument";
 
 const instance = "aws:ec2/instance:Instance";
 
@@ -57,8 +58,8 @@ describe("a Cluster on a platform with a load balancer of its own", () => {
     });
 
     it("gives API servers the host names of the user's endpoint, and time to be deregistered", async () => {
-        const { inputs } = await engine.resource("control-plane-1");
-        const { apiServer } = parse(String(inputs.clusterConfiguration)) as {
+        const document = await sharedDocument(engine, "cluster-configuration");
+        const { apiServer } = parse(document) as {
             apiServer: { certSANs: string[]; extraArgs: { name: string; value: string }[] };
         };
 
@@ -251,8 +252,8 @@ describe("a Cluster on a platform with a load balancer of its own", () => {
     it("lets the configuration override the platform's settings", async () => {
         const { engine: other } = await make({ apiServerExtraArgs: { "shutdown-delay-duration": "5s" } });
 
-        const { inputs } = await other.resource("control-plane-1");
-        assert.match(String(inputs.clusterConfiguration), /name: shutdown-delay-duration\n\s+value: 5s/);
+        const document = await sharedDocument(other, "cluster-configuration");
+        assert.match(document, /name: shutdown-delay-duration\n\s+value: 5s/);
     });
 });
 

@@ -23,11 +23,11 @@ describe("a pool of workers", () => {
     it("creates nodes with its labels, taints and kubelet settings, which a preview shows", async () => {
         const { engine } = await makeCluster({ workerPools: { gpu } });
 
-        const { inputs } = await engine.resource("gpu-2");
+        const { inputs } = await engine.resource("gpu-pool");
         assert.deepEqual(inputs.labels, gpu.labels);
         assert.deepEqual(inputs.taints, gpu.taints);
         assert.deepEqual(inputs.kubelet, gpu.kubelet);
-        assert.equal("kubelet" in (await engine.resource("worker-1")).inputs, false);
+        assert.equal("kubelet" in (await engine.resource("worker-pool")).inputs, false);
     });
 
     it("passes its kubelet settings to kubeadm as a patch, when a node joins and when it settles", async () => {
@@ -50,7 +50,7 @@ describe("a pool of workers", () => {
             workerPools: { gpu: { ...gpu, containerd: "oom_score = 2\n" } },
         });
 
-        assert.deepEqual((await engine.resource("gpu-1")).inputs.containerd, ["oom_score = 1", "oom_score = 2\n"]);
+        assert.deepEqual((await engine.resource("gpu-pool")).inputs.containerd, ["oom_score = 1", "oom_score = 2\n"]);
         for (const step of ["gpu-1-prepare", "gpu-1-settle"]) {
             assert.match(
                 await scriptOf(engine, step),

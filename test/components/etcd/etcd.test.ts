@@ -9,6 +9,7 @@ import { clusterOutputs } from "../../support/clusterOutputs";
 import { configOf } from "../../support/configOf";
 import { firstUpdate, newData } from "../../support/firstUpdate";
 import { type MockPulumi, mockPulumi, type RegisteredResource } from "../../support/mockPulumi";
+import { sharedDocument } from "../../support/sharedDocument";
 
 const members = ["etcd-1", "etcd-2", "etcd-3"];
 const steps = ["prepare", "admit", "join", "settle"];
@@ -113,8 +114,8 @@ describe("external etcd", () => {
     });
 
     it("is configured in the API servers, and takes the snapshots instead of the control planes", async () => {
-        const { inputs } = await engine.resource("control-plane-1");
-        const { etcd } = parse(String(inputs.clusterConfiguration)) as { etcd: { external: { endpoints: string[] } } };
+        const document = await sharedDocument(engine, "cluster-configuration");
+        const { etcd } = parse(document) as { etcd: { external: { endpoints: string[] } } };
 
         assert.deepEqual(etcd.external.endpoints, [
             "https://172.30.0.31:2379",

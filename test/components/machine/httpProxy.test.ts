@@ -22,7 +22,7 @@ describe("a proxy", () => {
         assert.deepEqual(withProxy, downloading);
         assert.equal(withProxy.length, 10);
         assert.doesNotMatch(JSON.stringify(resources.map(({ inputs }) => ({ ...inputs, stdin: "" }))), /sesame/);
-        assert.match(JSON.stringify((await engine.resource("worker-1")).inputs.httpProxy), /http:\/\/…@proxy:3128/);
+        assert.match(JSON.stringify((await engine.resource("worker-pool")).inputs.httpProxy), /http:\/\/…@proxy:3128/);
     });
 
     it("is given to keepalived's step, and to containerd with the endpoint and the node as exceptions", async () => {

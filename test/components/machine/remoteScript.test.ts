@@ -102,6 +102,7 @@ describe("RemoteScript", () => {
         new RemoteScript("step", args({ identity: "container-1", follows: other }), {});
 
         assert.deepEqual((await engine.resource("step")).inputs.triggers, ["container-1", "other-id"]);
+        assert.deepEqual((await engine.resource("step")).options.dependsOn, [(await engine.resource("other")).urn]);
     });
 
     it("is about no machine, unless told", async () => {

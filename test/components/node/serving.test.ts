@@ -33,7 +33,7 @@ describe("the certificate of a kubelet", () => {
             assert.match(text, /^FILE_PATHS=\(.*'pki\/kubelet\.key' 'pki\/kubelet\.crt'/m, step);
             assert.ok(text.includes(`"tlsCertFile":"/etc/kubernetes/pki/kubelet.crt"`), step);
         }
-        const { inputs } = await engine.resource("worker-1");
+        const { inputs } = await engine.resource("worker-pool");
         assert.deepEqual(Object.keys(inputs.patches as object), [patch]);
     });
 

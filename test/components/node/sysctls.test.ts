@@ -52,7 +52,7 @@ describe("the step sysctls", () => {
     });
 
     it("shows its parameters in the node's description", async () => {
-        const { inputs } = await (await mockCluster({ sysctls })).resource("worker-1");
+        const { inputs } = await (await mockCluster({ sysctls })).resource("worker-pool");
 
         assert.deepEqual(inputs.sysctls, { "vm.max_map_count": "262144" });
     });

@@ -65,9 +65,9 @@ export class StandInStack {
         return this.withConfig(config, "preview", "--json", ...plan, ...flags).stdout;
     }
 
-    /** What `npm run pulumi -- preview --diff --urns` shows. */
-    diff(config: Config): string {
-        return this.withConfig(config, "preview", "--diff", "--urns").stdout;
+    /** What `npm run pulumi -- preview --diff` shows. */
+    diff(config: Config, ...flags: readonly string[]): string {
+        return this.withConfig(config, "preview", "--diff", ...flags).stdout;
     }
 
     /** Has the step of this line fail once. */

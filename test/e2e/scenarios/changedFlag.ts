@@ -14,13 +14,15 @@ describe("a changed flag of the API server", () => {
         cluster.configure({ apiServerExtraArgs: { "max-requests-inflight": "900" } });
     });
 
-    it("shows in the preview as that field, once for each control plane, without a secret", async () => {
+    it("shows in the preview as that line, once, without a secret", async () => {
         const output = await cluster.pulumi("preview", "--diff").succeeds();
 
-        assert.equal(output.match(/~ value: "800" => "900"/g)?.length, 3, output);
-        const changed = [...output.matchAll(/^ *~ (\S+): \(update\)\n.*::(\S+)\]$/gm)];
-        const nodesChanged = changed.filter(([, type]) => type === "kubeadm:index:Node").map(([, , name]) => name);
-        assert.deepEqual(nodesChanged.sort(), controlPlanes);
+        assert.equal(output.match(/^ *\+ +value: "900"$/gm)?.length, 1, output);
+        const changed = [...output.matchAll(/^ *~ kubeadm:\S+: \(update\)\n.*::(\S+)\]$/gm)];
+        assert.deepEqual(
+            changed.map(([, name]) => name),
+            ["cluster-configuration"],
+        );
         assert.deepEqual(found(output, needlesOf(await cluster.state())), []);
     });
 

@@ -19,11 +19,16 @@ export function fatesSaid(happens: readonly Happening[]): string[][] {
 /** What became of each machine in an update, in the order in which they were done, cut as the review's lists are. */
 export function fatesIn(steps: readonly Step[], happens: readonly Happening[]): string[][] {
     const ofMachines = steps.filter(({ type }) => type.startsWith("command:"));
-    const machines = [...new Set(ofMachines.flatMap(({ name }) => machineOf(name) ?? []))];
+    // The events do not say which workers a rollout changed, so it counts for those that the review names.
+    const rollout = ofMachines.filter(({ name }) => name === "worker-rollout");
+    const rolledOut = groupsOf(happens)
+        .filter(({ what }) => rollout.length > 0 && fateSaid(what) !== "leaves")
+        .flatMap(({ nodes }) => nodes.filter((node) => node.startsWith("worker-")));
+    const machines = [...new Set([...rolledOut, ...ofMachines.flatMap(({ name }) => machineOf(name) ?? [])])];
     const done = machines
         .map((machine) => {
             const own = ofMachines.filter(({ name }) => machineOf(name) === machine);
-            return { text: `${machine} ${fateIn(own)}`, end: endOf(own) };
+            return { text: `${machine} ${fateIn(own)}`, end: endOf(rolledOut.includes(machine) ? rollout : own) };
         })
         .sort((one, other) => one.end - other.end)
         .map(({ text }) => text);

@@ -128,7 +128,7 @@ describe("a user's own program", () => {
         });
 
         it("fails the policy pack only for the cluster without encryption", async () => {
-            assert.deepEqual(await unencrypted(), ["shop-control-plane-1"]);
+            assert.deepEqual(await unencrypted(), ["shop-cluster-configuration"]);
         });
 
         it("asks which cluster is meant", async () => {

@@ -1,0 +1,53 @@
+import { nameOf, type Preview, type Step, typeOf, typesOf } from "./preview";
+
+/** The component type of a control plane and of a worker pool. In state formats 1 and 2, also of each worker. */
+export const nodeType = "kubeadm:index:Node";
+
+/** The part of a preview that describes one cluster's resources. */
+export interface ClusterSteps extends Pick<Preview, "steps"> {
+    /** The URNs of the resources that the program declares, including the unchanged ones. */
+    readonly declared?: readonly string[];
+}
+
+/** Whether a resource is the component of a worker pool. Node names end in a number, so they never match. */
+export function isPool(urn: string): boolean {
+    return typeOf(urn) === nodeType && urn.endsWith("-pool");
+}
+
+/** Whether a resource is a Command of a node or a worker pool. */
+export function isNodeCommand(urn: string): boolean {
+    return typesOf(urn).at(-2) === nodeType && typeOf(urn).startsWith("command:");
+}
+
+/** Splits the name of a node's Command, such as `gpu-1-join`. Undefined for any other resource. */
+export function nodeCommand(urn: string): { readonly node: string; readonly script: string } | undefined {
+    const [, node, script = ""] = /^(.+-\d+)-([a-z-]+)$/.exec(nameOf(urn)) ?? [];
+    return node !== undefined && script !== "rollout" && isNodeCommand(urn) ? { node, script } : undefined;
+}
+
+/** The nodes on which Pulumi plans the operation `op` for one of these scripts. */
+export function nodesWith(steps: readonly Step[], op: string, scripts: readonly string[]): string[] {
+    const commands = steps.filter((step) => step.op === op).flatMap(({ urn }) => nodeCommand(urn) ?? []);
+    return [...new Set(commands.filter(({ script }) => scripts.includes(script)).map(({ node }) => node))];
+}
+
+/** The nodes that the cluster has after the update. */
+export function declaredNodes({ steps, declared = [] }: ClusterSteps): string[] {
+    const urns = [...declared, ...steps.filter(({ op }) => !op.startsWith("delete")).map(({ urn }) => urn)];
+    const components = urns.filter((urn) => typeOf(urn) === nodeType && !isPool(urn)).map(nameOf);
+    return [...new Set([...components, ...urns.flatMap((urn) => nodeCommand(urn)?.node ?? [])])];
+}
+
+/** The nodes that join the cluster for the first time. */
+export function newNodes(steps: readonly Step[]): string[] {
+    const components = steps.filter(({ op, urn }) => op === "create" && typeOf(urn) === nodeType && !isPool(urn));
+    return [
+        ...new Set([...components.map(({ urn }) => nameOf(urn)), ...nodesWith(steps, "create", ["admit", "join"])]),
+    ];
+}
+
+/** The nodes that the cluster has both before and after the update. */
+export function stayingNodes(cluster: ClusterSteps): string[] {
+    const added = new Set(newNodes(cluster.steps));
+    return declaredNodes(cluster).filter((node) => !added.has(node));
+}

@@ -1,0 +1,52 @@
+import { removalEffects } from "../../components/changes/removalEffects";
+import { type Effect, effectOn } from "../../config/effects";
+import { byNumber } from "./names";
+import { type ClusterSteps, declaredNodes, nodesWith } from "./nodes";
+import { machineOf, machineTypes, nameOf, typeOf, typesOf } from "./preview";
+import { kindOf } from "./updateOrder";
+
+const platformMachineTypes = /^kubeadm:platforms:(Local|Host|Aws)Machine$/;
+/** The types of a container, the claim on a host, and an instance. */
+const machineResourceTypes = /^(command:|aws:ec2\/instance:)/;
+
+/**
+ * Machine removals that Pulumi plans but the program did not log. This happens when a failed removal is retried: the
+ * stack outputs no longer list the node, although some of its resources remain.
+ */
+export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly Effect[]): Effect[] {
+    const deleted = cluster.steps.filter(({ op }) => op === "delete").map(({ urn }) => urn);
+    const declared = declaredNodes(cluster);
+    const components = [
+        ...deleted.filter((urn) => machineTypes.test(typeOf(urn))).map(machineOf),
+        ...deleted.filter((urn) => platformMachineTypes.test(typeOf(urn))).map(platformMachineOf),
+    ];
+    const names = new Set([
+        // The update from state formats 1 and 2 deletes the components of workers that stay.
+        ...components.filter((name) => !declared.includes(name)),
+        ...nodesWith(cluster.steps, "delete", ["admit"]),
+        ...deleted.filter(isMachineResource).map(platformMachineOf),
+    ]);
+    const left = [...names]
+        .filter((name) => isMachineName(name) && !announced.some(({ nodes }) => nodes.includes(name)))
+        .sort(byNumber);
+    const of = (kind: ReturnType<typeof kindOf>): string[] => left.filter((name) => kindOf(name) === kind);
+    const removed = { member: of("member"), controlPlane: of("controlPlane"), worker: of("worker"), instances: [] };
+    const clears = deleted.some((urn) => typesOf(urn).includes("kubeadm:platforms:HostMachine"));
+    return [
+        ...removalEffects(removed, { clears }),
+        ...effectOn(of("support"), { text: "the machine is removed", irreversible: true }),
+    ];
+}
+
+function isMachineResource(urn: string): boolean {
+    return platformMachineTypes.test(typesOf(urn).at(-2) ?? "") && machineResourceTypes.test(typeOf(urn));
+}
+
+function platformMachineOf(urn: string): string {
+    return nameOf(urn).replace(/^machines-/, "");
+}
+
+/** False for a component that groups workers, and for a machine's auxiliary resources. */
+function isMachineName(name: string): boolean {
+    return kindOf(name) === "support" || /-\d+$/.test(name);
+}

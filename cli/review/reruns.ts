@@ -1,0 +1,94 @@
+import { parseRevisions } from "../../components/workers/revisions";
+import { poolOfName } from "../../config/pools";
+import { byNumber } from "./names";
+import { type ClusterSteps, isNodeCommand, isPool, nodeCommand, nodesWith, stayingNodes } from "./nodes";
+import { machineOf, machineTypes, nameOf, parentOf, type Step, typeOf } from "./preview";
+
+interface Rerun {
+    readonly node: string;
+    readonly script: string;
+}
+
+/** The review's description of each script when it runs again on an existing machine. */
+const scriptDescriptions: Readonly<Record<string, string>> = {
+    haproxy: "HAProxy reloads, connections stay open",
+    membership: "its labels and taints are set",
+    prepare: "its operating system is checked, and reconfigured where needed",
+    rollout: "an unfinished rollout resumes, and reconciles the node if needed",
+    sysctls: "its kernel parameters are set again, nothing restarts",
+    "sysctls-globs": "its kernel parameters are set again, nothing restarts",
+    settle: "its configuration is reconciled, and services restart if needed",
+};
+
+/** Describes the scripts that run again on existing machines, by machine name. */
+export function reruns(cluster: ClusterSteps): Map<string, string> {
+    const byNode = new Map<string, Set<string>>();
+    for (const { node, script } of [...machineReruns(cluster.steps), ...workerReruns(cluster)]) {
+        const texts = byNode.get(node) ?? new Set();
+        byNode.set(node, texts.add(scriptDescriptions[script] ?? `${script} runs again`));
+    }
+    return new Map([...byNode].map(([node, texts]) => [node, [...texts].join(", ")]));
+}
+
+/** The reruns on machines that have their own component. */
+function machineReruns(steps: readonly Step[]): Rerun[] {
+    const createdOrDeleted = new Set(
+        steps.filter(({ op }) => op === "create" || op === "delete").map(({ urn }) => urn),
+    );
+    return steps.filter(runsAgain).flatMap((step) => {
+        const parent = parentOf(step);
+        return machineTypes.test(typeOf(parent)) && !isPool(parent) && !createdOrDeleted.has(parent)
+            ? [{ node: machineOf(parent), script: nameOf(step.urn).replace(`${nameOf(parent)}-`, "") }]
+            : [];
+    });
+}
+
+function workerReruns(cluster: ClusterSteps): Rerun[] {
+    const staying = stayingNodes(cluster);
+    // Sorted, because Pulumi plans a worker's Commands in parallel and a saved review is compared as text.
+    const steps = cluster.steps
+        .filter((step) => isPool(parentOf(step)) && isNodeCommand(step.urn))
+        .sort((one, other) => byNumber(one.urn, other.urn));
+    const renewed = ["create", "replace", "create-replacement"].flatMap((op) =>
+        nodesWith(steps, op, ["prepare", "join"]),
+    );
+    return [
+        ...steps.filter(runsAgain).flatMap(({ urn }) => nodeCommand(urn) ?? []),
+        ...steps
+            .filter((step) => step.urn.endsWith("-rollout") && (step.op === "create" || runsAgain(step)))
+            .flatMap((step) => rolloutReruns(step, { staying, renewed })),
+    ].filter(({ node }) => staying.includes(node));
+}
+
+/** What a pool's rollout does to its workers. `renewed` are the workers that get a new `prepare` or `join`. */
+function rolloutReruns(
+    { urn, oldState, newState }: Step,
+    { staying, renewed }: Readonly<Record<"staying" | "renewed", readonly string[]>>,
+): Rerun[] {
+    const isInPool = (node: string): boolean => `${poolOfName(node)}-rollout` === nameOf(urn);
+    const [from, to] = [stdinOf(oldState), stdinOf(newState)];
+    const [before, after] = [parseRevisions(from), parseRevisions(to)];
+    const resumes = from === to && !renewed.some(isInPool);
+    return staying.filter(isInPool).flatMap((node) => {
+        const [was, is] = [before.get(node), after.get(node)];
+        // A revision that is unknown in the preview counts as changed.
+        if (is === undefined || was?.machine !== is.machine || renewed.includes(node)) {
+            return [{ node, script: "settle" }];
+        }
+        const scripts = [...(resumes ? ["rollout"] : []), ...(was.node === is.node ? [] : ["membership"])];
+        return scripts.map((script) => ({ node, script }));
+    });
+}
+
+function stdinOf(state: Step["newState"]): string {
+    const stdin = state?.inputs?.["stdin"];
+    return typeof stdin === "string" ? stdin : "";
+}
+
+/** Whether Pulumi's operation reruns a Command's script. Some updates only store the new inputs. */
+function runsAgain({ op, urn, newState }: Step): boolean {
+    const updates = op === "update" && newState?.inputs?.["update"] !== noOpCommand;
+    return typeOf(urn).startsWith("command:") && (updates || op === "replace" || op === "create-replacement");
+}
+
+const noOpCommand = "cat >/dev/null";
