@@ -4,13 +4,17 @@
 #   --upgrade-from VERSION     also measures an upgrade.
 #   --changes-with-workers N   measures only changes, on N workers: changing a flag and replacing a control plane.
 #                              --only flag or --only replace picks one; --upgrade-from measures the upgrade instead.
-#   --sizes N,N                measures the cost of one more worker at these cluster sizes, on simulated machines.
+#   --sizes N,N                measures the state, previews and SSH connections with N simulated workers; only prints.
+#                              --compare COMMIT also measures that commit, and prints ratios.
 #   --program COMMIT           measures the Pulumi program of that commit.
 #   --online, --offline        as for `npm start`.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/runners.sh
 source "$(dirname "${BASH_SOURCE[0]}")/runners.sh"
 
+if [[ " $* " == *" --sizes"[\ =]* ]]; then
+  exec "${prepare[@]}" -- unshare --net --map-root-user test/bench/sizes.sh "$@"
+fi
 if [[ " $* " =~ " --upgrade-from "([0-9.]+) ]]; then
   prepare+=(--kubernetes "${BASH_REMATCH[1]}")
 fi

@@ -38,14 +38,15 @@ export class Copy {
         return seconds;
     }
 
-    /** What a command prints is shown only when it fails. */
-    async run([file, ...args]: Command): Promise<void> {
+    /** Returns the command's output, which is shown only when it fails. */
+    async run([file, ...args]: Command): Promise<string> {
         const log = join(this.folder, "bench.log");
         const output = openSync(log, "w");
         const [code] = (await once(spawn(file, args, { stdio: ["ignore", output, output] }), "close")) as [number];
         if (code !== 0) {
             throw new Error(`${file} ${args.join(" ")} failed:\n${readFileSync(log, "utf8").slice(-8000)}`);
         }
+        return readFileSync(log, "utf8");
     }
 }
 

@@ -10,25 +10,15 @@ main() {
   export BENCH_FOLDER=$copy BENCH_COMMIT=""
   if [[ " $* " =~ " --program "([^ ]+) ]]; then
     BENCH_COMMIT=${BASH_REMATCH[1]}
-    git -C "$project" archive --end-of-options "$BENCH_COMMIT" | tar --extract --directory "$copy"
-  else
-    tar --create --directory "$project" --exclude ./node_modules --exclude ./.git --exclude ./.state . |
-      tar --extract --directory "$copy"
   fi
+  "$project/test/bench/copy-program.sh" "$copy" "$BENCH_COMMIT"
   create_stack
-  if [[ ${1:-} == --sizes ]]; then
-    local sizes
-    IFS=, read -ra sizes <<<"${2:?give sizes, such as 3,30}"
-    unshare --net --map-root-user "$project/test/bench/sizes.sh" "$copy" bench "${sizes[@]}"
-    return
-  fi
   remove_clusters
   "$project/node_modules/.bin/tsx" "$project/test/bench/bench.ts" "$copy" bench "$@"
 }
 
 # The copy has its own stack, state and configuration, so the checkout and the user's backend are not changed.
 create_stack() {
-  ln --symbolic "$project/node_modules" "$copy/"
   mkdir -p "$copy/.state"
   export PULUMI_BACKEND_URL="file://$copy/.state?metadata=skip" PULUMI_CONFIG_PASSPHRASE=bench PULUMI_STACK=bench
   export PULUMI_HOME=$PULUMI_KUBEADM_CACHE/pulumi-home

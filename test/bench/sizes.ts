@@ -1,65 +1,91 @@
-import { statSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
-import { Copy, show } from "./commands";
-import { SimulatedMachines } from "./simulated/machines";
+import { SimulatedStack } from "./simulated/stack";
+import { readSizesFlags } from "./sizesFlags";
+import { type Report, SizesTable } from "./sizesTable";
+import { median } from "./summary";
 
-const columns = [
-    "workers",
-    "state",
-    "state for each",
-    "join of each, state written once",
-    "second `up`",
-    "one more worker",
-    "machines contacted for it",
-];
+/** Above this size, the compared commit is only timed without changes. State format 2 would be written for hours. */
+const largestFullComparison = 30;
 
-const [folder = "", stack = "", hostKeys = "", ...sizes] = process.argv.slice(2);
-const copy = new Copy(folder, stack);
+const [scratch = "", ...args] = process.argv.slice(2);
 
-void main();
+main().catch((error: unknown) => {
+    console.error(error instanceof Error ? error.message : error);
+    process.exitCode = 1;
+});
 
 async function main(): Promise<void> {
-    const machines = new SimulatedMachines(hostKeys);
-    // The network of sizes.sh.
-    copy.configure({ localSubnet: "172.30.76.0/22", podSubnet: "10.244.0.0/14" });
-    await growTo(0);
-    const rows = [columns, columns.map(() => "---")];
-    let before = 0;
-    for (const workers of sizes.map(Number)) {
-        rows.push(await measure({ before, workers }, machines));
-        before = workers + 1;
-    }
-    machines.stop();
-    console.log(rows.map((cells) => `| ${cells.join(" | ")} |`).join("\n"));
-}
-
-async function measure(
-    { before, workers }: { readonly before: number; readonly workers: number },
-    machines: SimulatedMachines,
-): Promise<string[]> {
-    const eachJoin = (await growTo(workers)) / (workers - before);
-    const secondUp = await copy.timed("second up", copy.up);
-    const bytes = stateBytes();
-    copy.configure({ workerNodes: workers + 1 });
-    machines.contacted.clear();
-    const addWorker = await copy.timed("one more worker", copy.up);
-    return [
-        String(workers),
-        `${(bytes / 1e6).toFixed(1)} MB`,
-        `${Math.round((stateBytes() - bytes) / 1000)} kB`,
-        `${eachJoin.toFixed(2)} s`,
-        show(secondUp),
-        show(addWorker),
-        [...machines.contacted].sort().join(", "),
+    const { sizes, rounds, upgradeFrom, program, compare } = readSizesFlags(args);
+    const programs = [
+        ...(compare === undefined ? [] : [{ name: compare, folder: copyOf(compare), isBaseline: true }]),
+        { name: program ?? "working tree", folder: copyOf(program), isBaseline: false },
     ];
+    const table = new SizesTable(console.log);
+    for (const { name, folder } of programs) {
+        await SimulatedStack.use(folder, (stack) => measurePreview(stack, table.reporter(2, name)));
+    }
+    for (const workers of sizes) {
+        for (const { name, folder, isBaseline } of programs) {
+            const report = table.reporter(workers, name);
+            const config = { workerNodes: workers, kubernetesVersion: upgradeFrom };
+            await SimulatedStack.use(folder, async (stack) => {
+                if (isBaseline && workers > largestFullComparison) {
+                    await stack.upWithoutCheckpoints(config);
+                    await measureNoChange(stack, rounds, report);
+                    return;
+                }
+                await measureUp(stack, "first `up`", config, report);
+                await measureNoChange(stack, rounds, report);
+                await measureUp(stack, "upgrade", { kubernetesVersion: undefined }, report);
+                await measureNewWorker(stack, workers + 1, report);
+            });
+        }
+    }
 }
 
-/** With all writes of the state, hundreds of workers would take hours; one more worker shows what they cost. */
-function growTo(workers: number): Promise<number> {
-    copy.configure({ workerNodes: workers });
-    return copy.timed(`to ${workers} workers`, ["env", "PULUMI_SKIP_CHECKPOINTS=true", ...copy.up]);
+function copyOf(commit = ""): string {
+    const folder = mkdtempSync(join(scratch, "program-"));
+    execFileSync(join(__dirname, "copy-program.sh"), [folder, commit], { stdio: "pipe" });
+    return folder;
 }
 
-function stateBytes(): number {
-    return statSync(join(folder, ".state/.pulumi/stacks/pulumi-kubeadm", `${stack}.json`)).size;
+async function measurePreview(stack: SimulatedStack, report: Report): Promise<void> {
+    await stack.upWithoutCheckpoints({ workerNodes: 2 });
+    for (const flags of [["--diff"], ["--diff", "--suppress-outputs"]]) {
+        const text = await stack.preview({ apiServerExtraArgs: { "max-requests-inflight": "500" } }, flags);
+        report(`\`preview ${flags.join(" ")}\` of one flag`, text.trimEnd().split("\n").length, "lines");
+    }
+}
+
+async function measureUp(
+    stack: SimulatedStack,
+    what: string,
+    config: Readonly<Record<string, unknown>>,
+    report: Report,
+): Promise<void> {
+    const { writes, bytes, peakConnections, contacted, seconds } = await stack.up(config);
+    report(`${what}: state writes`, writes);
+    report(`${what}: state written`, bytes / 1e6, "MB");
+    report(`${what}: machines contacted`, contacted);
+    report(`${what}: peak of SSH connections to one machine`, peakConnections);
+    report(`${what}: time`, seconds, "s");
+}
+
+async function measureNoChange(stack: SimulatedStack, rounds: number, report: Report): Promise<void> {
+    report("state", stack.state().bytes / 1e6, "MB");
+    const times: number[] = [];
+    while (times.length < rounds) {
+        times.push((await stack.up({}, ["--expect-no-changes"])).seconds);
+    }
+    report(`\`up\` without changes: median of ${rounds}`, median(times), "s");
+}
+
+async function measureNewWorker(stack: SimulatedStack, workerNodes: number, report: Report): Promise<void> {
+    const before = stack.state();
+    await measureUp(stack, "one more worker", { workerNodes }, report);
+    const after = stack.state();
+    report("one more worker: resources", after.resources - before.resources);
+    report("one more worker: state", (after.bytes - before.bytes) / 1000, "kB");
 }

@@ -1,19 +1,36 @@
-import { type FSWatcher, readdirSync, readFileSync, watch } from "node:fs";
+import { type FSWatcher, readFileSync, watch } from "node:fs";
 import { join } from "node:path";
-import { Server, type ServerChannel } from "ssh2";
+import { type Connection, Server, type ServerChannel } from "ssh2";
+import { type Answer, SimulatedScripts } from "./scripts";
 
-/** SSH servers that answer as machines would whose every step is done at once, one on each address that has a host key. */
+export interface Load {
+    /** The number of machines that got a connection. */
+    readonly contacted: number;
+    /** The most connections that were open to one machine at once. */
+    readonly peakConnections: number;
+}
+
+/** SSH servers whose scripts take no time, one on each address that has a host key. */
 export class SimulatedMachines {
-    /** Addresses that were logged in to, each once. */
-    readonly contacted = new Set<string>();
+    private readonly scripts = new SimulatedScripts();
     private readonly servers = new Map<string, Server>();
+    private readonly peaks = new Map<string, number>();
     private readonly newKeys: FSWatcher;
 
     /** Host keys appear in the folder as `<address>.key`. */
-    constructor(private readonly folder: string) {
-        this.newKeys = watch(folder, () => {
-            this.serveNewOnes();
+    constructor(folder: string) {
+        this.newKeys = watch(folder, (_, file) => {
+            const address = /^(.*)\.key$/.exec(file ?? "")?.[1];
+            if (address !== undefined && !this.servers.has(address)) {
+                this.servers.set(address, this.listen(address, readFileSync(join(folder, `${address}.key`))));
+            }
         });
+    }
+
+    async loadOf(work: () => Promise<unknown>): Promise<Load> {
+        this.peaks.clear();
+        await work();
+        return { contacted: this.peaks.size, peakConnections: Math.max(0, ...this.peaks.values()) };
     }
 
     stop(): void {
@@ -23,35 +40,49 @@ export class SimulatedMachines {
         }
     }
 
-    private serveNewOnes(): void {
-        const addresses = readdirSync(this.folder).flatMap((file) => /^(.*)\.key$/.exec(file)?.[1] ?? []);
-        for (const address of addresses.filter((each) => !this.servers.has(each))) {
-            const server = serve(readFileSync(join(this.folder, `${address}.key`)), () => this.contacted.add(address));
-            this.servers.set(address, server.listen(22, address));
-        }
+    private listen(address: string, hostKey: Buffer): Server {
+        let open = 0;
+        return new Server({ hostKeys: [hostKey] }, (client) => {
+            open += 1;
+            this.peaks.set(address, Math.max(open, this.peaks.get(address) ?? 0));
+            client.once("close", () => (open -= 1));
+            this.serve(address, client);
+        }).listen(22, address);
     }
-}
 
-function serve(hostKey: Buffer, onLogin: () => void): Server {
-    return new Server({ hostKeys: [hostKey] }, (client) => {
+    private serve(address: string, client: Connection): void {
+        // Avoids waits for delayed ACKs. The method is missing in ssh2's types.
+        (client as Connection & { setNoDelay(isOn: boolean): void }).setNoDelay(true);
         client.on("error", () => undefined);
         client.on("authentication", (context) => {
             context.accept();
         });
-        client.on("ready", onLogin);
         client.on("session", (accept) => {
-            accept().on("exec", (acceptExec) => {
-                answer(acceptExec());
+            accept().on("exec", (acceptExec, _, { command }) => {
+                respond(acceptExec(), (stdin) => this.scripts.answer(address, command, stdin));
             });
         });
-    });
+    }
 }
 
-/** Reads all of its input, as any script does, and ends well. */
-function answer(channel: ServerChannel): void {
-    channel.resume();
-    channel.once("end", () => {
-        channel.exit(0);
+function respond(channel: ServerChannel, answer: (stdin: string) => Answer): void {
+    const chunks: Buffer[] = [];
+    const exit = (code: number): void => {
+        channel.exit(code);
         channel.end();
+    };
+    channel.on("data", (chunk: Buffer) => chunks.push(chunk));
+    channel.once("end", () => {
+        try {
+            const { holdsAfter } = answer(Buffer.concat(chunks).toString());
+            if (holdsAfter === undefined) {
+                exit(0);
+            } else {
+                channel.write(`${holdsAfter}\n`);
+            }
+        } catch (error) {
+            channel.stderr.write(`${String(error)}\n`);
+            exit(1);
+        }
     });
 }

@@ -1,0 +1,45 @@
+import { gunzipSync } from "node:zlib";
+
+export interface Answer {
+    /** The line that a script prints before it waits for its connection to close. */
+    readonly holdsAfter?: string;
+}
+
+/** Answers the scripts whose effects the program depends on. All others succeed without output. */
+export class SimulatedScripts {
+    /** The ConfigMap pulumi-kubeadm-rollout. */
+    private records: Readonly<Record<string, unknown>> = {};
+    private readonly stored = new Map<string, string>();
+
+    /** Throws if the script would fail. */
+    answer(address: string, command: string, stdin: string): Answer {
+        const text = command.includes("gunzip") ? gunzipSync(Buffer.from(stdin, "base64")).toString() : "";
+        const storedPath = variable(text, "STORED_PATH");
+        if (storedPath !== undefined) {
+            this.stored.set(`${address}:${storedPath}`, text);
+            return {};
+        }
+        const calledPath = /^source (\/var\/lib\/pulumi-kubeadm\/steps\/\w+)$/m.exec(text)?.[1];
+        if (calledPath !== undefined) {
+            return this.call(`${address}:${calledPath}`);
+        }
+        if (text.includes("patch configmap pulumi-kubeadm-rollout")) {
+            const { data } = JSON.parse(variable(text, "PATCH") ?? "") as { data: Record<string, unknown> };
+            const merged = Object.entries({ ...this.records, ...data });
+            this.records = Object.fromEntries(merged.filter(([, value]) => value !== null));
+        }
+        return text.includes('echo "locked ') ? { holdsAfter: `locked ${JSON.stringify(this.records)}` } : {};
+    }
+
+    private call(file: string): Answer {
+        const text = this.stored.get(file);
+        if (text === undefined) {
+            throw new Error(`${file} was called before it was stored`);
+        }
+        return {};
+    }
+}
+
+function variable(script: string, name: string): string | undefined {
+    return new RegExp(`^${name}='([^']*)'$`, "m").exec(script)?.[1];
+}
