@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { software } from "../../base/software";
 import { ApiClient } from "../e2e/support/apiClient";
 import { Traffic } from "../e2e/support/traffic";
 import type { Copy } from "./commands";
@@ -21,7 +22,7 @@ export function replaceFirst(copy: Copy): Promise<Change> {
 
 /** Brings a cluster to the default version. */
 export function upgrade(copy: Copy, from: string): Promise<Change> {
-    return underTraffic(copy, `upgraded from ${from}`, { kubernetesVersion: undefined });
+    return underTraffic(copy, `upgraded from ${from}`, { kubernetesVersion: software.kubernetes });
 }
 
 async function underTraffic(copy: Copy, what: string, settings: Readonly<Record<string, unknown>>): Promise<Change> {

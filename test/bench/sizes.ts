@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
+import { software } from "../../base/software";
 import { SimulatedStack } from "./simulated/stack";
 import { readSizesFlags } from "./sizesFlags";
 import { type Report, SizesTable } from "./sizesTable";
@@ -38,7 +39,7 @@ async function main(): Promise<void> {
                 }
                 await measureUp(stack, "first `up`", config, report);
                 await measureNoChange(stack, rounds, report);
-                await measureUp(stack, "upgrade", { kubernetesVersion: undefined }, report);
+                await measureUp(stack, "upgrade", { kubernetesVersion: software.kubernetes }, report);
                 await measureNewWorker(stack, workers + 1, report);
             });
         }
@@ -66,6 +67,9 @@ async function measureUp(
     report: Report,
 ): Promise<void> {
     const { writes, bytes, peakConnections, contacted, seconds } = await stack.up(config);
+    if (contacted === 0) {
+        throw new Error(`${what} contacted no machine, so there is nothing to measure: ${JSON.stringify(config)}`);
+    }
     report(`${what}: state writes`, writes);
     report(`${what}: state written`, bytes / 1e6, "MB");
     report(`${what}: machines contacted`, contacted);
