@@ -11,7 +11,7 @@ import type { RemoteRun } from "../machine/runScript";
 import { assignments, gzip, quote, Script } from "../machine/script";
 import type { NodeArgs, NodeContext } from "../node/context";
 import { joinDocument } from "../node/documents";
-import { admit, joinWorker } from "../node/scripts";
+import { storedAdmit, storedJoin } from "../node/scripts";
 import { admitValues, discovery, joinValues } from "../node/steps";
 
 const store = new Script("components/workers/store-script.sh");
@@ -25,7 +25,7 @@ export function storeAdmit(name: string, context: NodeContext, opts: pulumi.Cust
     const { admin, adminKubeconfig } = context;
     const text = pulumi.all([adminKubeconfig, clientKey(context)]).apply(([kubeconfig, key]) => {
         const expression = kubeconfig.split(key).map(quote).join('"$CLIENT_KEY"');
-        return `KUBECONFIG_TEXT=${expression}\n${admit.text}`;
+        return `KUBECONFIG_TEXT=${expression}\n${storedAdmit.text}`;
     });
     return new RemoteScript(
         name,
@@ -54,7 +54,7 @@ export function admitCall(args: NodeArgs, token: pulumi.Output<string>): Call {
 export function storeJoin(args: NodeArgs): RemoteRun {
     const text = pulumi
         .output({ ...joinValues(args, pulumi.output("")), CONFIG: joinDocument(args) })
-        .apply((values) => [...assignments(values), "CONFIG+=$'\\n'$DISCOVERY", joinWorker.text].join("\n"));
+        .apply((values) => [...assignments(values), "CONFIG+=$'\\n'$DISCOVERY", storedJoin.text].join("\n"));
     return {
         connection: args.machine.connection,
         script: store,

@@ -3,6 +3,9 @@ import { join } from "node:path";
 import { type Connection, Server, type ServerChannel } from "ssh2";
 import { type Answer, SimulatedScripts } from "./scripts";
 
+/** How long close-connection.sh waits on an idle machine. */
+const closeDelayMilliseconds = 4000;
+
 export interface Load {
     /** The number of machines that got a connection. */
     readonly contacted: number;
@@ -59,13 +62,13 @@ export class SimulatedMachines {
         });
         client.on("session", (accept) => {
             accept().on("exec", (acceptExec, _, { command }) => {
-                respond(acceptExec(), (stdin) => this.scripts.answer(address, command, stdin));
+                respond(client, acceptExec(), (stdin) => this.scripts.answer(address, command, stdin));
             });
         });
     }
 }
 
-function respond(channel: ServerChannel, answer: (stdin: string) => Answer): void {
+function respond(client: Connection, channel: ServerChannel, answer: (stdin: string) => Answer): void {
     const chunks: Buffer[] = [];
     const exit = (code: number): void => {
         channel.exit(code);
@@ -74,7 +77,10 @@ function respond(channel: ServerChannel, answer: (stdin: string) => Answer): voi
     channel.on("data", (chunk: Buffer) => chunks.push(chunk));
     channel.once("end", () => {
         try {
-            const { holdsAfter } = answer(Buffer.concat(chunks).toString());
+            const { holdsAfter, closesConnection = false } = answer(Buffer.concat(chunks).toString());
+            if (closesConnection) {
+                setTimeout(() => client.end(), closeDelayMilliseconds).unref();
+            }
             if (holdsAfter === undefined) {
                 exit(0);
             } else {

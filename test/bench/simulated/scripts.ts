@@ -3,6 +3,8 @@ import { gunzipSync } from "node:zlib";
 export interface Answer {
     /** The line that a script prints before it waits for its connection to close. */
     readonly holdsAfter?: string;
+    /** Whether the script includes close-connection.sh. */
+    readonly closesConnection?: boolean;
 }
 
 /** Answers the scripts whose effects the program depends on. All others succeed without output. */
@@ -36,7 +38,7 @@ export class SimulatedScripts {
         if (text === undefined) {
             throw new Error(`${file} was called before it was stored`);
         }
-        return {};
+        return { closesConnection: text.includes("(close_connection_later)") };
     }
 }
 

@@ -1,0 +1,49 @@
+#!/usr/bin/env bash
+# Closes the script's own SSH connection a few seconds after the script exits. When in doubt, does nothing.
+# The command provider would leave it open until `pulumi up` ends, which costs the admin machine a session for each worker.
+
+close_connection_later() {
+  local shell=$$ sshd connection
+  while true; do
+    sshd=$(sed --quiet 's/^PPid:\t//p' "/proc/$shell/status") && ((sshd > 1)) || return 0
+    [[ ! $(cat "/proc/$sshd/comm") =~ ^sshd(-session)?$ ]] || break
+    shell=$sshd
+  done
+  # The session must run a step (see `commandLine`), and not the shell of someone who runs this script by hand.
+  [[ $(tr '\0' ' ' <"/proc/$shell/cmdline") =~ "sudo --non-interactive timeout ".*" bash -s -- "[a-z]+" "$ ]] || return 0
+  # sudo has removed the variable from this process.
+  connection=$(tr '\0' '\n' <"/proc/$shell/environ" | sed --quiet 's/^SSH_CONNECTION=//p')
+  # A separate process group survives the step's time limit.
+  set -o monitor
+  close_when_idle "$sshd" "$shell" "$connection" &
+}
+
+# close_when_idle SSHD SHELL CONNECTION: sshd sends the exit status when it reaps SHELL.
+close_when_idle() {
+  local idle_seconds=0
+  while [[ -e /proc/$2 ]]; do
+    sleep 1
+  done
+  for _ in {1..30}; do
+    sleep 1
+    if ! is_idle_connection "$1" "$3"; then
+      idle_seconds=0
+    elif ((++idle_seconds == 3)); then
+      kill "$1"
+      return
+    fi
+  done
+}
+
+# is_idle_connection SSHD CONNECTION: whether the process sleeps, has no children, and owns this TCP connection, and the
+# client has acknowledged all data.
+is_idle_connection() {
+  local client client_port server_port
+  read -r client client_port _ server_port <<<"$2"
+  grep --quiet '^State:.S' "/proc/$1/status" &&
+    ! grep --quiet --line-regexp "PPid:.$1" /proc/[0-9]*/status &&
+    [[ $(ss --no-header --tcp --numeric --processes state established "dst [$client]:$client_port and sport = :$server_port") =~ ^0\ +0\ .*",pid=$1," ]]
+}
+
+# Starts before the script takes a lock, and without the session's pipes, so that it holds neither.
+(close_connection_later) </dev/null &>/dev/null || true
