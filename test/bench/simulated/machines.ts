@@ -77,14 +77,15 @@ function respond(client: Connection, channel: ServerChannel, answer: (stdin: str
     channel.on("data", (chunk: Buffer) => chunks.push(chunk));
     channel.once("end", () => {
         try {
-            const { holdsAfter, closesConnection = false } = answer(Buffer.concat(chunks).toString());
-            if (closesConnection) {
+            const { stdout, keepsRunning, closesConnection } = answer(Buffer.concat(chunks).toString());
+            if (closesConnection === true) {
                 setTimeout(() => client.end(), closeDelayMilliseconds).unref();
             }
-            if (holdsAfter === undefined) {
+            if (stdout !== undefined) {
+                channel.write(stdout);
+            }
+            if (keepsRunning !== true) {
                 exit(0);
-            } else {
-                channel.write(`${holdsAfter}\n`);
             }
         } catch (error) {
             channel.stderr.write(`${String(error)}\n`);

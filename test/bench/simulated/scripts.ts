@@ -1,8 +1,9 @@
 import { gunzipSync } from "node:zlib";
 
 export interface Answer {
-    /** The line that a script prints before it waits for its connection to close. */
-    readonly holdsAfter?: string;
+    readonly stdout?: string;
+    /** Whether the script runs until the client closes the connection. */
+    readonly keepsRunning?: boolean;
     /** Whether the script includes close-connection.sh. */
     readonly closesConnection?: boolean;
 }
@@ -30,7 +31,10 @@ export class SimulatedScripts {
             const merged = Object.entries({ ...this.records, ...data });
             this.records = Object.fromEntries(merged.filter(([, value]) => value !== null));
         }
-        return text.includes('echo "locked ') ? { holdsAfter: `locked ${JSON.stringify(this.records)}` } : {};
+        if (text.includes('echo "locked ')) {
+            return { stdout: `locked ${JSON.stringify(this.records)}\n`, keepsRunning: true };
+        }
+        return text.includes("api live") ? { stdout: "api live\n" } : {};
     }
 
     private call(file: string): Answer {

@@ -67,7 +67,8 @@ export class SimulatedStack {
     }
 
     preview(config: Config, flags: readonly string[]): Promise<string> {
-        return this.pulumi(config, ["preview", "--skip-plugin-pre-install", ...flags]);
+        // The number of progress lines depends on the computer's speed.
+        return this.pulumi(config, ["preview", "--suppress-progress", "--skip-plugin-pre-install", ...flags]);
     }
 
     state(): { readonly resources: number; readonly bytes: number } {
