@@ -36,6 +36,18 @@ describe("the connection of a remote command", () => {
         });
     });
 
+    it("stays open after the command", async () => {
+        const target = await SshServer.start();
+
+        for (const create of ["echo 1", "echo 2", "echo 3"]) {
+            await plugin.create(type, { connection: target.connection, create });
+        }
+
+        const { openConnections } = target;
+        await target.stop();
+        assert.equal(openConnections, 3);
+    });
+
     describe("logging in", () => {
         const keyConnection = () => ({ ...server.connection, password: "wrong", privateKey: login.private });
 

@@ -52,12 +52,6 @@ describe("where the stand-in for the command plugin does better", () => {
         assert.equal(outputs["stdout"], "a\ufffdb");
     });
 
-    it("closes the connection after each operation", async () => {
-        await plugin.create(command, { connection: server.connection, create: "true" });
-
-        await server.isLeft();
-    });
-
     it("ends a command, and its connection, at the time limit of its resource", async () => {
         const inputs = { connection: server.connection, create: "echo begun; sleep 30" };
 

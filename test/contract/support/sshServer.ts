@@ -68,6 +68,10 @@ export class SshServer {
         return (this.server.address() as AddressInfo).port;
     }
 
+    get openConnections(): number {
+        return this.clients.size;
+    }
+
     /** Waits until every client has closed its connection. */
     async isLeft(): Promise<void> {
         while (this.clients.size > 0) {

@@ -22,7 +22,7 @@ func (s *CommandState) run(ctx context.Context, command *string) error {
 	if err != nil {
 		return err
 	}
-	defer client.Close()
+	// Like the official plugin, leave the connection open, so that tests see the load that it puts on a machine.
 	defer context.AfterFunc(ctx, client.Close)()
 
 	session, err := client.NewSession()
