@@ -78,11 +78,16 @@ export class Node extends pulumi.ComponentResource {
     ) {
         super("kubeadm:index:Node", name, describeControlPlane(args), opts);
         this.args = needsServingCertificate(args) ? { ...args, serving: this.issueServingCertificate(args) } : args;
-        const script = prepareControlPlane;
         const values = { ...prepareValues(args), ...podNetworkValues(args) };
         this.prepared = new RemoteScript(
             `${name}-prepare`,
-            { ...this.onMachine("run"), script, values, httpProxy: args.context.httpProxy, limitSeconds: 900 },
+            {
+                ...this.onMachine("run"),
+                script: prepareControlPlane,
+                values,
+                httpProxy: args.context.httpProxy,
+                limitSeconds: 900,
+            },
             { parent: this, dependsOn: [...args.dependsOn] },
         );
         this.keys = encryptionStep(`${name}-keys`, "read", args, { parent: this, dependsOn: this.prepared });

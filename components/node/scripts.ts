@@ -48,7 +48,6 @@ export const admitMember = admit.with("etcdctl.sh", "etcd-members.sh", "predeces
 export const join = new Script("components/node/join.sh", "kubeadm.sh");
 export const joinMember = join.with("proxy.sh", "wake-kubelet.sh", "etcdctl.sh", "etcd-members.sh", "own-node.sh");
 export const joinControlPlane = join.with("proxy.sh", "wake-kubelet.sh", "own-node.sh");
-export const joinWorker = join.with("own-node.sh");
 export const storedAdmit = admit.with("close-connection.sh");
 export const storedJoin = join.with("own-node.sh", "close-connection.sh");
 export const drain = new Script("components/node/drain.sh", "kubectl.sh", "drained.sh", "empty-node.sh", "turn.sh");

@@ -40,7 +40,7 @@ export class Rollout {
     constructor(private readonly args: RolloutArgs) {
         this.tasks = args.workers.flatMap(({ desired, ...worker }) => {
             if (desired === undefined) {
-                this.failures.set(worker.name, "has not joined, because one of its steps failed or was skipped");
+                this.failures.set(worker.name, "skipped, because its prepare, admit or join step did not succeed");
                 return [];
             }
             const action = actionFor(desired, args.records.get(worker.name), worker.isKnown);
@@ -50,11 +50,13 @@ export class Rollout {
 
     /** Throws with a report for each worker that failed. */
     async run(): Promise<void> {
-        const { signal } = this.args;
+        const { signal, maxUnavailable } = this.args;
+        const apply = (task: Task): Promise<void> => this.attempt(task, () => this.apply(task));
         await this.recordStart();
-        // These two stages disrupt no pods, so they run in parallel and a failure affects only its own worker.
+        // Nothing here restarts a running node, so a failure affects only its own worker.
         await Promise.all([
-            ...this.needing("add", "label").map((task) => this.attempt(task, () => this.apply(task))),
+            ...this.needing("add").map(apply),
+            pLimit(maxUnavailable).map(this.needing("label"), apply),
             ...this.needing("resume", "update").map((task) => this.attempt(task, () => task.scripts.prepare(signal))),
         ]);
         await this.disruptInTurn();

@@ -4,7 +4,7 @@ import { throughProxy } from "../machine/httpProxy";
 import { nodeNameOf } from "../machine/machine";
 import type { RemoteRun } from "../machine/runScript";
 import type { NodeArgs } from "../node/context";
-import { drain, joinWorker, membership, prepareWorker, settleWorker } from "../node/scripts";
+import { drain, membership, prepareWorker, settleWorker, storedJoin } from "../node/scripts";
 import { needsServingCertificate } from "../node/serving";
 import { drainValues, membershipValues, podNetworkValues, prepareValues, settleValues } from "../node/steps";
 import { sysctlScripts } from "../node/sysctls";
@@ -68,7 +68,7 @@ export function revisionOf(worker: NodeArgs): pulumi.Output<Revision> {
             );
     return pulumi.unsecret(
         pulumi.output({
-            machine: checksum([joinWorker.text, ...[prepareRun(args), ...reconfigureRuns(args)].map(contentOf)]),
+            machine: checksum([storedJoin.text, ...[prepareRun(args), ...reconfigureRuns(args)].map(contentOf)]),
             node: checksum([contentOf(membershipRun(args, none))]),
         }),
     );

@@ -74,7 +74,7 @@ describe("the local Commands of a WorkerPool", () => {
     it("configure the other workers when a join was skipped, and then fail", async () => {
         const { errors } = await up(/^worker-rollout$/, { workerNodes: 2 }, {}, "worker-1-join");
 
-        assert.match(errors, /^worker-1:\nhas not joined.*\n\n1 updated; failed: worker-1\n$/);
+        assert.match(errors, /^worker-1:\nskipped, because.*\n\n1 updated; failed: worker-1\n$/);
     });
 
     /** An update that runs the local Commands that match `created`, with the records of the updates before it. */
