@@ -1,15 +1,13 @@
 import { pinnedChecksums } from "./checksums";
+import { defaultKubernetes, findMinor, type KubernetesMinor, kubernetesMinors } from "./kubernetes";
 
 /** Supported CPU architectures. */
 export type Architecture = "arm64" | "amd64";
 
-/** Supported Kubernetes minor versions. */
-export type KubernetesMinor = "1.35" | "1.36" | "1.37";
-
 /** Versions that do not depend on the Kubernetes version. `offline/build-mirror.sh` builds the same versions. */
 export const software = {
     /** Default for new clusters when `kubernetesVersion` is not set. */
-    kubernetes: "1.37.1",
+    kubernetes: defaultKubernetes,
     containerd: "2.3.7",
     runc: "1.4.3",
     cniPlugins: "1.9.1",
@@ -31,48 +29,6 @@ export const networkPoliciesImage = `registry.k8s.io/networking/kube-network-pol
 /** The addon behind `kubectl top` and HorizontalPodAutoscalers. */
 export const metricsServerImage = `registry.k8s.io/metrics-server/metrics-server:v${software.metricsServer}`;
 
-/** Component versions that depend on the Kubernetes minor version. */
-export interface KubernetesParts {
-    /** Image tag of stacked etcd. */
-    readonly etcdImage: string;
-    /** The CoreDNS image tag that kubeadm expects. */
-    readonly corednsImage: string;
-    /** The pause image tag that kubeadm expects; also containerd's sandbox image. */
-    readonly pauseImage: string;
-    /** The etcd release whose binaries (etcd, etcdctl, etcdutl) are run outside containers. */
-    readonly etcdRelease: string;
-    /** The oldest etcd version from which an upgrade to this minor is safe, according to etcd's upgrade guides. */
-    readonly etcdMinimum: string;
-}
-
-/**
- * kubeadm's default versions for each minor, as printed by `kubeadm config images list`. The exception is etcd in 1.35
- * and 1.36, whose default is too old for an upgrade to 1.37. There, the version comes from kubeadm 1.37's etcd table.
- */
-export const kubernetesParts: Readonly<Record<KubernetesMinor, KubernetesParts>> = {
-    "1.35": {
-        etcdImage: "3.6.11-0",
-        corednsImage: "v1.13.1",
-        pauseImage: "3.10.1",
-        etcdRelease: "3.6.14",
-        etcdMinimum: "3.5.32",
-    },
-    "1.36": {
-        etcdImage: "3.6.11-0",
-        corednsImage: "v1.14.2",
-        pauseImage: "3.10.2",
-        etcdRelease: "3.6.14",
-        etcdMinimum: "3.5.32",
-    },
-    "1.37": {
-        etcdImage: "3.7.0-0",
-        corednsImage: "v1.14.6",
-        pauseImage: "3.10.2",
-        etcdRelease: "3.7.3",
-        etcdMinimum: "3.6.11",
-    },
-};
-
 /** A release file to download. */
 export interface Download {
     readonly name: "kubeadm" | "kubelet" | "kubectl" | "containerd" | "runc" | "cni-plugins" | "etcd";
@@ -85,15 +41,15 @@ export interface Download {
 }
 
 /** The component versions for a Kubernetes version such as `1.37.1`. */
-export function partsOf(kubernetesVersion: string): KubernetesParts {
-    const minor = kubernetesVersion.split(".").slice(0, 2).join(".");
-    if (!isSupported(minor)) {
-        const supported = Object.keys(kubernetesParts).join(", ");
+export function partsOf(kubernetesVersion: string): KubernetesMinor {
+    const minor = findMinor(kubernetesVersion);
+    if (minor === undefined) {
+        const supported = Object.keys(kubernetesMinors).join(", ");
         throw new Error(
             `Kubernetes ${kubernetesVersion} is not supported; the supported minor versions are ${supported}`,
         );
     }
-    return kubernetesParts[minor];
+    return minor;
 }
 
 /** Images that a node of this role may run, under the names that kubeadm expects. CoreDNS may run on any node. */
@@ -141,10 +97,6 @@ function githubRelease(repository: string, version: string): string {
 function download(name: Download["name"], path: string, checksums: string): Download {
     const sha256 = pinnedChecksums[path];
     return sha256 === undefined ? { name, path, checksums } : { name, path, sha256, checksums };
-}
-
-function isSupported(minor: string): minor is KubernetesMinor {
-    return Object.hasOwn(kubernetesParts, minor);
 }
 
 /**

@@ -58,15 +58,12 @@ export const clusterKeys = {
         example: "prod-1",
         fixed: "names the cluster in every kubeconfig",
     },
-    /**
-     * Full Kubernetes version, from 1.35 to 1.37. Use at least 1.35.5 or 1.36.1: in earlier patch releases
-     * `kubeadm init` may not finish behind a load balancer.
-     */
+    /** Full Kubernetes version, of a [supported minor](tasks/upgrade.md#supported-versions). */
     kubernetesVersion: {
         type: "text",
         read: (value) => bareVersion(text(value)),
         computed: `the running version, or \`${software.kubernetes}\` for a new cluster`,
-        example: "1.37.1",
+        example: software.kubernetes,
     },
     /** Number of control planes: 1, 3, 5 or 7. Each runs an etcd member unless `etcd` is `external`. */
     controlPlaneNodes: { type: "number", read: wholeNumber, default: 3 },

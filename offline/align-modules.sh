@@ -2,9 +2,10 @@
 # Raises each dependency that several modules share to the newest version among them, so that it is compiled only once.
 # With --check, only lists the older requirements.
 # The optional module never raises another module's version, since `npm start` would then have to recompile that module.
+# Modules listed in unaligned.txt are ignored.
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/modules"
-export LC_ALL=C GOTOOLCHAIN=local GOWORK=off GOFLAGS=-mod=mod
+export LC_ALL=C GOTOOLCHAIN=${GOTOOLCHAIN:-local} GOWORK=off GOFLAGS=-mod=mod
 optional=pulumi-kubernetes
 
 main() {
@@ -32,6 +33,7 @@ raise() (
 # Prints "MODULE PATH@VERSION" for each requirement that another module has in this newer version.
 older_requirements() {
   lines_of require |
+    awk 'FILENAME != "-" { ignored[$1]; next } !($1 in ignored)' ../unaligned.txt - |
     sed 's/ \(v[0-9.]*\)-/ \1~/' | # sorts pre-releases before their release
     sort --key 2,2 --key 3,3rV |
     awk -v optional="$optional" '$2 != path { path = $2; newest = "" }

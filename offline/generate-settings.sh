@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# Regenerates config/tables/generated and the verdicts of the differential test, for the given Kubernetes versions or all in modules/.
+# Regenerates config/tables/generated and the verdicts of the differential test, for the given Kubernetes versions.
+# The default is the newest module of each minor.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
 
-# The programs are outside the modules, whose files are part of the cache keys of Kubernetes and etcd.
+# The Go sources are in settings/, because a file added to a module would change its cache key and force a rebuild.
 generate() {
   local version=$1 programs=$CACHE/offline/settings/$1 minor etcd
   minor=$(cut -d . -f 1,2 <<<"$version")
@@ -18,7 +19,9 @@ generate() {
 
 ensure_go
 cd "$here/.."
-(($# > 0)) || set -- "$modules"/kubernetes-*
-for module in "$@"; do
-  generate "${module##*kubernetes-}"
+versions=("$@")
+(($# > 0)) || mapfile -t versions < <(printf '%s\n' "$modules"/kubernetes-* | sed 's/.*kubernetes-//; s/-/~/' |
+  sort --version-sort --reverse | awk -F . '!seen[$2]++' | tr '~' -)
+for version in "${versions[@]}"; do
+  generate "$version"
 done

@@ -9,7 +9,7 @@ modules=$here/modules
 tags=netgo,osusergo,disable_grpc_modules
 # Binaries are stripped, so no debug information is generated. Each compiler uses one thread, since Go runs one compiler per core.
 export GOFLAGS="-trimpath -buildvcs=false -tags=$tags '-gcflags=all=-dwarf=false -c=1'"
-export GOTOOLCHAIN=local GOWORK=off CGO_ENABLED=0
+export GOTOOLCHAIN=${GOTOOLCHAIN:-local} GOWORK=off CGO_ENABLED=0
 # A compiler collects garbage only when it reaches this memory limit.
 export GOGC=off GOMEMLIMIT=1GiB
 declare -A product_of=()
@@ -87,4 +87,9 @@ version_flags() {
       printf ' -X %s' "$package.git$field"
     done
   done
+}
+
+# source_of MODULE@VERSION: downloads a Go module and prints its folder.
+source_of() {
+  (cd / && go mod download "$1" && go list -m -f '{{.Dir}}' "$1")
 }

@@ -101,6 +101,7 @@ cause_of() {
       return
     fi
   done <<'CAUSES'
+requires go >=|this module needs a newer Go: install the version named below, or select it with GOTOOLCHAIN
 403 Forbidden|the Go module proxy refused a module (403), and a retry will not help: pin another version of the module named below
 no space left|the disk is full: 15 GB are needed for Go's caches and the build results
 signal: killed;cannot allocate memory|memory ran out: 4 GB are needed

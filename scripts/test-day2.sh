@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Prepares this computer as `npm start` does, then runs the named day-two scenarios (files in
 # test/e2e/scenarios/dayTwo). The default, `lifeCycle`, fits into a CI run on a slow machine. --all runs every scenario
-# except `cilium`.
+# except `cilium` and `nextMinor`.
 #   E2E_KILLS   the number of points at which Pulumi is killed, each in a separate update: 2 by default, at most 10, or
 #               a range such as 4-10. An upgrade is killed at all ten points in one update.
 #   E2E_YEARS   how many times the scenario `years` repeats its changes.
@@ -26,7 +26,7 @@ main() {
   ((${#scenarios[@]} > 0)) || scenarios=(lifeCycle)
   scenarios=("${scenarios[@]/#/$folder/}")
   scenarios=("${scenarios[@]/%/.ts}")
-  mapfile -t versions < <(sed --quiet 's/^const from = "\(.*\)";/\1/p' "${scenarios[@]}" | sort --unique)
+  mapfile -t versions < <(sed --quiet 's/^const \(from\|next\) = "\(.*\)";/\2/p' "${scenarios[@]}" | sort --unique)
   ((${#versions[@]} == 0)) || prepare+=(--kubernetes "${versions[@]}")
   exec "${prepare[@]}" -- "${mocha[@]}" "${scenarios[@]}"
 }

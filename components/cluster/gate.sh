@@ -22,7 +22,7 @@ main() {
 refuse_downgrade() {
   local newest
   wait_for 60 "all components to report a version no newer than Kubernetes $KUBERNETES_VERSION" nothing_is_newer && return
-  newest=$(sed --quiet --regexp-extended 's/^.* runs ([0-9.]+), newer than .*/\1/p' <<<"$LAST_SEEN" | sort --version-sort | tail -n 1)
+  newest=$(sed --quiet --regexp-extended 's/^.* runs ([0-9.]+(-rc\.[0-9]+)?), newer than .*/\1/p' <<<"$LAST_SEEN" | newest_version)
   [[ -n $newest ]] ||
     fail "could not read the running versions: $LAST_SEEN" "the API server does not answer" "see the API server's log"
   fail "$LAST_SEEN" "an upgrade to $newest has begun, and Kubernetes has no downgrade" \
@@ -37,7 +37,7 @@ nothing_is_newer() {
     --output jsonpath='{range .items[*]}the kubelet of {.metadata.name} {.status.nodeInfo.kubeletVersion}{"\n"}{end}') || return 1
   servers=$(kubectl --namespace kube-system get pods --selector component=kube-apiserver,tier=control-plane \
     --output jsonpath='{range .items[*]}{.status.conditions[?(@.type=="Ready")].status} the API server of {.spec.nodeName} {.spec.containers[0].image}{"\n"}{end}') || return 1
-  servers=$(sed --quiet --regexp-extended 's/^True (.* )[^ ]*:(v[0-9.]+)[^ ]*$/\1\2/p' <<<"$servers")
+  servers=$(sed --quiet --regexp-extended 's/^True (.* )[^ ]*:(v[0-9.]+(-rc\.[0-9]+)?)[^ ]*$/\1\2/p' <<<"$servers")
   list_newer_versions <<<"$kubelets"$'\n'"$servers"
 }
 
@@ -47,7 +47,7 @@ list_newer_versions() {
   while read -r line; do
     version=${line##* v}
     [[ $line == *" v"[0-9]* && $version != "$KUBERNETES_VERSION" ]] || continue
-    if [[ $(printf '%s\n' "$version" "$KUBERNETES_VERSION" | sort --version-sort | tail -n 1) == "$version" ]]; then
+    if [[ $(printf '%s\n' "$version" "$KUBERNETES_VERSION" | newest_version) == "$version" ]]; then
       echo "${line% *} runs $version, newer than $KUBERNETES_VERSION"
       seen=1
     fi
@@ -55,13 +55,18 @@ list_newer_versions() {
   return "$seen"
 }
 
-# Fails if the oldest kubelet would skip a minor version. That can happen after an unfinished upgrade, which
-# `pulumi preview` cannot detect.
+# Prints the newest of the versions on stdin. With "~", sort puts a release candidate before its release.
+newest_version() {
+  tr - '~' | sort --version-sort | tail -n 1 | tr '~' -
+}
+
+# Fails if the oldest kubelet would skip a minor version. The preview checks only the version recorded in the stack, and
+# after an unfinished upgrade some nodes may be older than that.
 refuse_skipped_minor() {
   local oldest wanted=${KUBERNETES_VERSION#*.}
   oldest=$(kubectl get nodes --selector '!pulumi-kubeadm/pool' --output jsonpath='{range .items[*]}{.status.nodeInfo.kubeletVersion}{"\n"}{end}' |
     sed --quiet --regexp-extended 's/^v1\.([0-9]+)\..*/\1/p' | sort --numeric-sort | sed --quiet 1p)
-  [[ -z $oldest ]] || ((${wanted%.*} <= oldest + 1)) ||
+  [[ -z $oldest ]] || ((${wanted%%.*} <= oldest + 1)) ||
     fail "a node runs Kubernetes 1.$oldest, which cannot be upgraded directly to $KUBERNETES_VERSION" "minor versions cannot be skipped" \
       "set kubernetesVersion to a release of 1.$((oldest + 1)), and run \`pulumi up\` without --target"
 }

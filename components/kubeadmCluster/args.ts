@@ -24,8 +24,7 @@ export interface KubeadmClusterArgs {
      */
     clusterName?: pulumi.Input<string>;
     /**
-     * Full Kubernetes version, from 1.35 to 1.37. Use at least 1.35.5 or 1.36.1: in earlier patch releases
-     * `kubeadm init` may not finish behind a load balancer.
+     * Full Kubernetes version, of a supported minor.
      */
     kubernetesVersion?: pulumi.Input<string>;
     /**

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { parse } from "toml";
-import { kubernetesParts, software } from "../../base/software";
+import { findMinor } from "../../base/kubernetes";
+import { software } from "../../base/software";
 import type { ClusterConfig } from "../clusterConfig";
 import { didYouMean } from "../../base/names";
 import { messageOf } from "../values/readers";
@@ -83,7 +84,7 @@ const own: Readonly<Record<string, string>> = {
  * The containerd settings that nodes depend on, by TOML path. The user may repeat these values, but not change them.
  */
 function requiredValues(version: string): Readonly<Record<string, unknown>> {
-    const pause = Object.entries(kubernetesParts).find(([minor]) => version.startsWith(`${minor}.`))?.[1].pauseImage;
+    const pause = findMinor(version)?.pauseImage;
     return {
         root: "/var/lib/containerd",
         state: "/run/containerd",

@@ -1,4 +1,4 @@
-import { kubernetesParts } from "../../base/software";
+import { findMinor } from "../../base/kubernetes";
 import { namesOf } from "../tables/upstream";
 import { compareVersions, parseVersion } from "../values/version";
 import { firstProblem } from "./checks";
@@ -36,7 +36,7 @@ export function patchImageProblem(patch: { target: string; content: string }, ve
  * Corefile from such a version.
  */
 function corednsProblem(tag: string, version: string): string | undefined {
-    const own = Object.entries(kubernetesParts).find(([minor]) => version.startsWith(`${minor}.`))?.[1].corednsImage;
+    const own = findMinor(version)?.corednsImage;
     return own === undefined ||
         (namesOf("corednsVersions", version).includes(tag) && compareVersions(`v${tag}`, own) <= 0)
         ? undefined

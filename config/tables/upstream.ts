@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { defaultKubernetes, minorOf } from "../../base/kubernetes";
 import { packageRoot } from "../../base/packageRoot";
 import type { Kind } from "../values/kinds";
 import { compareVersions } from "../values/version";
@@ -8,7 +9,7 @@ import type { ExtraArgsKey } from "./ownFlags";
 /** One file for each Kubernetes minor, written by offline/generate-settings.sh. */
 export const tablesFolder = join(packageRoot, "config", "tables", "generated");
 
-/** What each table says about a name. Tables of flags and fields are named after their config keys. */
+/** The value type of each table: the kind of a flag or field (by config key), or the default of a feature gate. */
 type Tables = Record<ExtraArgsKey | "kubeletExtraArgs" | "kubelet" | "kubeProxy", Kind> &
     Record<"gates" | "etcdGates", `${"" | "locked-"}${boolean}`>;
 
@@ -34,7 +35,7 @@ export function tableOf<Name extends keyof Tables>(name: Name, version: string):
     return new Map(groups.flatMap(([group, lines]) => wordsIn(lines).map((word) => [word, group] as const)));
 }
 
-/** The names that a Kubernetes version knows. */
+/** The valid names of one kind, such as admission plugins, in a Kubernetes version. */
 export function namesOf(list: NameList, version: string): string[] {
     return wordsIn(fileOf(version).names[list] ?? []);
 }
@@ -58,12 +59,11 @@ export function minorsWithTables(): string[] {
         .sort(compareVersions);
 }
 
-/** An unsupported version, which another rule reports, gets the newest tables. */
+/** Loads the tables of a version. Falls back to the default version's if it is unsupported, which `versionRules` reports. */
 function fileOf(version: string): TableFile {
     let file = files.get(version);
     if (file === undefined) {
-        const all = minorsWithTables();
-        const minor = all.find((each) => `${version}.`.startsWith(`${each}.`)) ?? all.at(-1) ?? "";
+        const minor = minorsWithTables().find((each) => each === minorOf(version)) ?? minorOf(defaultKubernetes);
         file = JSON.parse(readFileSync(join(tablesFolder, `${minor}.json`), "utf8")) as TableFile;
         files.set(version, file);
     }

@@ -3,13 +3,15 @@ export function bareVersion(version: string): string {
     return version.trim().replace(/^v(?=\d)/, "");
 }
 
-/** Parses "major.minor.patch"; undefined if the string has another form. */
+/** Parses "major.minor.patch", with an optional "-rc.N"; undefined if the string has another form. */
 export function parseVersion(version: string): { major: number; minor: number; patch: number } | undefined {
-    const [, major, minor, patch] = /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)$/.exec(version) ?? [];
+    const [, major, minor, patch] =
+        /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)(?:-rc\.(?:0|[1-9]\d*))?$/.exec(version) ?? [];
     return major === undefined ? undefined : { major: Number(major), minor: Number(minor), patch: Number(patch) };
 }
 
-/** Compares two versions: negative if the first is older, positive if it is newer. */
+/** Compares two versions: negative if the first is older, positive if it is newer. A release follows its candidates. */
 export function compareVersions(one: string, other: string): number {
-    return one.localeCompare(other, "en", { numeric: true });
+    const sortable = (version: string): string => (version.includes("-rc.") ? version : `${version}-release`);
+    return sortable(one).localeCompare(sortable(other), "en", { numeric: true });
 }

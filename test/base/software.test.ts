@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
+import { kubernetesMinors } from "../../base/kubernetes";
 import { downloads, nodeImages, partsOf, software } from "../../base/software";
 
 const offline = join(__dirname, "..", "..", "offline");
@@ -47,8 +48,24 @@ describe("downloads", () => {
 
     it("refuses a minor that it knows nothing of", () => {
         assert.throws(() => downloads("1.34.2", "amd64"), {
-            message: "Kubernetes 1.34.2 is not supported; the supported minor versions are 1.35, 1.36, 1.37",
+            message: /^Kubernetes 1\.34\.2 is not supported; the supported minor versions are 1\.35, 1\.36, /,
         });
+    });
+});
+
+describe("the table of supported versions", () => {
+    it("has the first patch and the end of life of each minor", () => {
+        const page = readFileSync(join(offline, "..", "docs", "tasks", "upgrade.md"), "utf8");
+
+        const rows = [...page.matchAll(/^\| 1\.\d+ +\| (\S+) +\|.*\| ([\d-]+)/gm)].map((row) => row.slice(1));
+
+        assert.deepEqual(
+            rows.reverse(),
+            Object.entries(kubernetesMinors).map(([minor, { firstPatch, endOfLife }]) => [
+                `${minor}.${firstPatch}`,
+                endOfLife,
+            ]),
+        );
     });
 });
 

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
+import { defaultKubernetes } from "../../base/kubernetes";
 import { platforms } from "../../components/platforms/platforms";
 import { parseConfig, readConfig } from "../../config";
 import { nodeNames, nodeSettings } from "../../config/rules/nodes";
@@ -14,7 +15,7 @@ describe("parseConfig", () => {
         assert.equal(config.clusterName, "dev");
         assert.equal(config.controlPlaneNodes, 3);
         assert.equal(config.workerNodes, 2);
-        assert.equal(config.kubernetesVersion, "1.37.1");
+        assert.equal(config.kubernetesVersion, defaultKubernetes);
         assert.deepEqual(config.controlPlaneTaints, [controlPlaneTaint]);
         assert.equal(config.controlPlaneEndpoint, undefined);
         assert.equal(config.mirror, undefined);

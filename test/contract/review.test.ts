@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { readFileSync, rmSync } from "node:fs";
+import { defaultKubernetes } from "../../base/kubernetes";
 import { differences } from "../../cli/review/against";
 import { readPreview } from "../../cli/review/preview";
 import { type Review, reviewOf } from "../../cli/review/review";
@@ -228,24 +229,24 @@ haproxy.cfg of load-balancer
     },
     {
         title: "another patch release of Kubernetes",
-        edit: { kubernetesVersion: "1.37.2" },
+        edit: { kubernetesVersion: "1.37.99" },
         expected: `dev: changes 5 machines, and part of the update cannot be undone
 
-1. control-plane-1 to control-plane-3: its static pods and its kubelet restart, one node at a time (kubernetesVersion 1.37.1 to 1.37.2) CANNOT BE UNDONE
+1. control-plane-1 to control-plane-3: its static pods and its kubelet restart, one node at a time (kubernetesVersion ${defaultKubernetes} to 1.37.99) CANNOT BE UNDONE
    the API may pause for a few seconds at a time
-2. worker-1, worker-2: its kubelet restarts (kubernetesVersion 1.37.1 to 1.37.2) CANNOT BE UNDONE
+2. worker-1, worker-2: its kubelet restarts (kubernetesVersion ${defaultKubernetes} to 1.37.99) CANNOT BE UNDONE
 
 ClusterConfiguration of control-plane-1 to control-plane-3
  apiVersion: kubeadm.k8s.io/v1beta4
  kind: ClusterConfiguration
--kubernetesVersion: v1.37.1
-+kubernetesVersion: v1.37.2
+-kubernetesVersion: v${defaultKubernetes}
++kubernetesVersion: v1.37.99
  clusterName: dev
  controlPlaneEndpoint: 172.30.0.5:6443
 
 kubernetesVersion of worker-1, worker-2
--1.37.1
-+1.37.2
+-${defaultKubernetes}
++1.37.99
 `,
     },
     {

@@ -23,6 +23,7 @@ describe("align-modules.sh", () => {
         beforeEach(() => {
             folder = mkdtempSync(join(tmpdir(), "modules-"));
             copyFileSync(script, join(folder, "align-modules.sh"));
+            writeIn(folder, "unaligned.txt", "next\n");
         });
 
         afterEach(() => {
@@ -62,6 +63,13 @@ describe("align-modules.sh", () => {
                 stdout: "",
                 stderr: "dependencies that are older than in another module:\npulumi-kubernetes example.com/b@v2.0.0\n",
             });
+        });
+
+        it("ignores the modules in unaligned.txt", () => {
+            writeIn(folder, "modules/one/go.mod", "require example.com/a v1.0.0\n");
+            writeIn(folder, "modules/next/go.mod", "require example.com/a v1.1.0\n");
+
+            assert.deepEqual(check(join(folder, "align-modules.sh")), { status: 0, stdout: "", stderr: "" });
         });
 
         it("leaves what a module excludes, and the project whose programs it builds", () => {

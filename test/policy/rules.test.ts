@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { stringify } from "yaml";
 import { asLines, documentType } from "../../base/sharedDocuments";
-import { kubernetesParts } from "../../base/software";
+import { kubernetesMinors } from "../../base/kubernetes";
 import { endOfLife } from "../../policy/endOfLife";
 import type { Resource } from "../../policy/resource";
 import { rules } from "../../policy/rules";
@@ -176,7 +176,7 @@ describe("a rule of the policy pack", () => {
     });
 
     it("knows the end of life of each supported minor version", () => {
-        const ends = Object.keys(kubernetesParts).map((minor) => endOfLife(`v${minor}.0`)?.getTime() ?? Number.NaN);
+        const ends = Object.keys(kubernetesMinors).map((minor) => endOfLife(`v${minor}.0`)?.getTime() ?? Number.NaN);
 
         assert.ok(ends.every((end, index) => end > (ends[index - 1] ?? today.getTime())));
     });

@@ -1,12 +1,13 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { chmodSync, rmSync, statSync } from "node:fs";
+import { defaultKubernetes } from "../../base/kubernetes";
 import { downloads, flannelImages, metricsServerImage, networkPoliciesImage, nodeImages } from "../../base/software";
 import { type FakeBuilder, fakeBuilder } from "../support/fakeBuilder";
 
 describe("download-mirror.sh", () => {
-    const paths = downloads("1.37.1", "amd64").map(({ path }) => path);
-    const kubelet = "dl.k8s.io/release/v1.37.1/bin/linux/amd64/kubelet";
+    const paths = downloads(defaultKubernetes, "amd64").map(({ path }) => path);
+    const kubelet = `dl.k8s.io/release/v${defaultKubernetes}/bin/linux/amd64/kubelet`;
     let builder: FakeBuilder;
 
     beforeEach(() => {
@@ -30,7 +31,7 @@ describe("download-mirror.sh", () => {
 
     it("copies another mirror's images, one file each", () => {
         const images = [
-            ...nodeImages("1.37.1", "control-plane"),
+            ...nodeImages(defaultKubernetes, "control-plane"),
             ...flannelImages,
             networkPoliciesImage,
             metricsServerImage,
@@ -39,7 +40,7 @@ describe("download-mirror.sh", () => {
         publish(files);
         builder.write("site/SHA256SUMS", files.map((path) => `${sha256(path)}  ${path}\n`).join(""));
 
-        const run = builder.run("scripts/download-mirror.sh", "1.37.1");
+        const run = builder.run("scripts/download-mirror.sh", defaultKubernetes);
 
         assert.equal(run.status, 0, run.stderr);
         assert.deepEqual(builder.lines("cache/mirror/SHA256SUMS"), builder.lines("site/SHA256SUMS"));

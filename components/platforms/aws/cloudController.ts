@@ -1,16 +1,6 @@
-import type { KubernetesMinor } from "../../../base/software";
+import { partsOf } from "../../../base/software";
 import { multiDocument, yamlDocument } from "../../../base/yamlDocument";
 import { policy } from "./policy";
-
-/**
- * Image tags of the AWS cloud controller manager by Kubernetes minor version; it must not be newer than the API
- * servers. Some of its releases have no image, so these are the tags that KubeOne also pins.
- */
-const tags: Readonly<Record<string, string>> = {
-    "1.35": "v1.35.2@sha256:5a5d4e5942ad078a184c12bf5435f8226ccb157ee15e9e1f87c183a4bf4b8f1a",
-    "1.36": "v1.36.1@sha256:bea2cdab2bf136f7fe69ca1767c9cda2b28a6470bf908bda299ec34764fd7ed4",
-    "1.37": "v1.37.0@sha256:af3cbf70e40471e334bacddb7f35bf7ade422bf2f23bc4b47513bea3f3ef1875",
-} satisfies Record<KubernetesMinor, string>;
 
 export interface CloudControllerArgs {
     readonly clusterName: string;
@@ -128,9 +118,6 @@ function podSpec({ clusterName, kubernetesVersion }: CloudControllerArgs): Recor
 
 /** The cloud controller manager image for a Kubernetes version. */
 export function cloudControllerImage(kubernetesVersion: string): string {
-    const tag = tags[kubernetesVersion.split(".", 2).join(".")];
-    if (tag === undefined) {
-        throw new Error(`no cloud controller manager is known for Kubernetes ${kubernetesVersion}`);
-    }
+    const tag = partsOf(kubernetesVersion).awsCloudController;
     return `registry.k8s.io/provider-aws/cloud-controller-manager:${tag}`;
 }

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
 import { parse } from "yaml";
+import { defaultKubernetes } from "../../../base/kubernetes";
 import { corednsPatch } from "../../../components/addons/coredns";
 import { kubeProxyPatch } from "../../../components/addons/kubeProxy";
 import { nodeDnsPatch } from "../../../components/addons/nodeDns";
@@ -628,7 +629,7 @@ describe("the description of a node", () => {
 
         assert.deepEqual(parse(await sharedDocument(engine, "control-plane-patches")), {
             ...corednsPatch(patches, false),
-            ...kubeProxyPatch({ kubernetesVersion: "1.37.1", kubeProxyMode: "auto" }),
+            ...kubeProxyPatch({ kubernetesVersion: defaultKubernetes, kubeProxyMode: "auto" }),
             ...servingPatch,
             ...patches,
         });
@@ -680,7 +681,7 @@ describe("the description of a node", () => {
         const { inputs } = await engine.resource("worker-pool");
         assert.equal("clusterConfiguration" in inputs, false);
         assert.deepEqual(inputs.nodes, { "worker-2": { labels: { disk: "ssd" }, taints: ["a:NoExecute"] } });
-        assert.equal(inputs.kubernetesVersion, "1.37.1");
+        assert.equal(inputs.kubernetesVersion, defaultKubernetes);
     });
 });
 
@@ -720,7 +721,7 @@ describe("the outputs of a Cluster", () => {
             name: "worker-2",
             role: "worker",
             address: "172.30.0.102",
-            version: "1.37.1",
+            version: defaultKubernetes,
         });
         assert.deepEqual(
             (await valueOf(cluster.nodes)).map(({ name }) => name),

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
 import { gunzipSync } from "node:zlib";
 import { parse } from "yaml";
+import { defaultKubernetes } from "../../../base/kubernetes";
 import { Cluster } from "../../../components/cluster/cluster";
 import type { ClusterArgs } from "../../../components/cluster/clusterArgs";
 import { createPlatform } from "../../../components/platforms/platforms";
@@ -176,14 +177,14 @@ describe("a Cluster on a platform with a load balancer of its own", () => {
                 nodeName: node,
                 role: "control-plane",
                 address: "10.0.0.1 of machines-control-plane-1",
-                version: "1.37.1",
+                version: defaultKubernetes,
             },
             {
                 name: "worker-1",
                 nodeName: "worker-1-i-1-id",
                 role: "worker",
                 address: "10.0.0.1 of machines-worker-1",
-                version: "1.37.1",
+                version: defaultKubernetes,
             },
         ]);
     });

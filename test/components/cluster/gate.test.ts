@@ -127,6 +127,27 @@ describe("gate.sh", () => {
         });
     });
 
+    for (const [running, wanted, status] of [
+        ["1.37.1", "1.38.0-rc.0", 0],
+        ["1.38.0-rc.0", "1.38.0-rc.0", 0],
+        ["1.38.0-rc.0", "1.38.0", 0],
+        ["1.38.0", "1.38.0-rc.0", 97],
+        ["1.38.0-rc.0", "1.37.1", 97],
+    ] as const) {
+        it(`${status === 0 ? "accepts" : "refuses"} ${wanted} on a cluster of ${running}`, () => {
+            const cluster = {
+                kubelets: `v${running}\\n`,
+                nodeKubelets: [`control-plane-1 v${running}`],
+                apiServers: [`True the API server of control-plane-1 registry.k8s.io/kube-apiserver:v${running}`],
+            };
+
+            const run = gateOf(cluster, wanted);
+
+            assert.equal(run.status, status, run.stderr);
+            assert.equal(run.stderr.includes(`set kubernetesVersion to ${running},`), status !== 0);
+        });
+    }
+
     it("skips API servers that do not answer", () => {
         const silent = "False the API server of control-plane-1 registry.k8s.io/kube-apiserver:v1.38.2";
 
@@ -163,16 +184,19 @@ describe("gate.sh", () => {
         readonly etcd?: readonly string[];
     }
 
-    function gateOf({
-        nodeKubelets = [],
-        kubeletsSay = nodeKubelets.map((each) => `echo the kubelet of ${each}`).join("; "),
-        apiServers = [],
-        kubelets = "v1.36.4\\n",
-        nodes = allReady,
-        nodesExit = 0,
-        health = "",
-        etcd = ["3.6.11"],
-    }: FakeCluster): Run {
+    function gateOf(
+        {
+            nodeKubelets = [],
+            kubeletsSay = nodeKubelets.map((each) => `echo the kubelet of ${each}`).join("; "),
+            apiServers = [],
+            kubelets = "v1.36.4\\n",
+            nodes = allReady,
+            nodesExit = 0,
+            health = "",
+            etcd = ["3.6.11"],
+        }: FakeCluster,
+        version = values.KUBERNETES_VERSION,
+    ): Run {
         const status = etcd.map(
             (version, index) => `https://10.0.0.1${String(index)}:2379, 8e9e, ${version}, 25 MB, true`,
         );
@@ -185,6 +209,6 @@ describe("gate.sh", () => {
             "endpoint health": health,
             "endpoint status": `echo '${status.join("\n")}'`,
         });
-        return node.run(gate, values, "update");
+        return node.run(gate, { ...values, KUBERNETES_VERSION: version }, "update");
     }
 });

@@ -164,7 +164,7 @@ describe("userDataOf", () => {
         const run = node.run({ render: () => node.read(program) }, {});
 
         assert.equal(run.stderr, "");
-        assert.match(run.stdout, /^i-0abc123: installing Kubernetes 1\.37\.1$/m);
+        assert.match(run.stdout, /^i-0abc123: installing Kubernetes 1\.\d+\.\d+$/m);
         assert.match(run.stdout, /^i-0abc123: has joined$/m);
         assert.equal(node.read(instances), "16384\n");
         assert.deepEqual(node.calls("kubeadm join"), ["kubeadm join --ignore-preflight-errors= --config FILE"]);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageRoot } from "../../../base/packageRoot";
-import { kubernetesParts } from "../../../base/software";
+import { kubernetesMinors } from "../../../base/kubernetes";
 import { flagProblem } from "../../../config/rules/flags";
 import { minorsWithTables } from "../../../config/tables/upstream";
 import { problemsOf } from "../../support/configOf";
@@ -39,7 +39,7 @@ const builtVersions = readdirSync(join(packageRoot, "offline", "modules")).flatM
 
 describe("the checks, compared with Kubernetes' own validation", () => {
     it("have tables for exactly the supported minors", () => {
-        assert.deepEqual(minorsWithTables(), Object.keys(kubernetesParts));
+        assert.deepEqual(minorsWithTables(), Object.keys(kubernetesMinors));
     });
 
     for (const version of builtVersions) {

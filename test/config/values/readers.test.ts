@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { defaultKubernetes } from "../../../base/kubernetes";
 import { platforms } from "../../../components/platforms/platforms";
 import { parseConfig } from "../../../config";
 import { configOf, problemsOf } from "../../support/configOf";
@@ -99,7 +100,7 @@ describe("values", () => {
             title: "a plugin is gone",
             given: { apiServerExtraArgs: { "enable-admission-plugins": "NodeRestriction,PodSecurityPolicy" } },
             expected: [
-                'apiServerExtraArgs: enable-admission-plugins: "PodSecurityPolicy" is not known to Kubernetes 1.37.1; ' +
+                `apiServerExtraArgs: enable-admission-plugins: "PodSecurityPolicy" is not known to Kubernetes ${defaultKubernetes}; ` +
                     "remove it from the list",
             ],
         },

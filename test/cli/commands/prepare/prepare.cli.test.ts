@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { defaultKubernetes } from "../../../../base/kubernetes";
 import { type ScriptFolder, scriptFolder } from "../../../support/scriptFolder";
 
 describe("pulumi-kubeadm prepare", () => {
@@ -35,7 +36,7 @@ describe("pulumi-kubeadm prepare", () => {
         const run = folder.bash("scripts/test-day2.sh upgrade --offline");
 
         assert.equal(run.status, 0, run.stderr);
-        assert.deepEqual(folder.calls("ran offline/build-mirror.sh "), ["1.37.1", "1.36.4"]);
+        assert.deepEqual(folder.calls("ran offline/build-mirror.sh "), [defaultKubernetes, "1.36.4"]);
         assert.match(folder.calls("npx ").join(), /^mocha --no-config .* test\/e2e\/scenarios\/dayTwo\/upgrade\.ts$/);
     });
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { parse, parseAllDocuments } from "yaml";
-import { kubernetesParts } from "../../../../base/software";
+import { kubernetesMinors } from "../../../../base/kubernetes";
 import { cloudControllerManifest, cloudControllerPolicy } from "../../../../components/platforms/aws/cloudController";
 import { ecrCredentialProvider, ecrPolicy } from "../../../../components/platforms/aws/ecr";
 
@@ -52,11 +52,12 @@ describe("cloudControllerManifest", () => {
         assert.deepEqual(pod.tolerations, [{ operator: "Exists" }]);
     });
 
-    Object.keys(kubernetesParts).forEach((minor) => {
-        it(`runs an image of ${minor} in a cluster of ${minor}, pinned by its digest`, () => {
+    Object.keys(kubernetesMinors).forEach((minor) => {
+        it(`runs an image of the same or the previous minor in a cluster of ${minor}, pinned by its digest`, () => {
             const manifest = cloudControllerManifest({ ...args, kubernetesVersion: `${minor}.4` });
 
-            assert.equal(/\/cloud-controller-manager:v(1\.\d+)\.\d+@sha256:[0-9a-f]{64}\b/.exec(manifest)?.[1], minor);
+            const own = /\/cloud-controller-manager:v1\.(\d+)\.\d+@sha256:[0-9a-f]{64}\b/.exec(manifest)?.[1];
+            assert.ok([0, 1].includes(Number(minor.slice(2)) - Number(own)), `the image is of 1.${String(own)}`);
         });
     });
 

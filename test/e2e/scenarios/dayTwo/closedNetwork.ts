@@ -1,6 +1,7 @@
 /* Needs the packages skopeo and docker-registry. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
+import { defaultKubernetes } from "../../../../base/kubernetes";
 import { partsOf } from "../../../../base/software";
 import { cacheFolder } from "../../support/cacheFolder";
 import { isSettled } from "../../support/change";
@@ -11,7 +12,7 @@ import { type ExistingMachine, ExistingMachines } from "../../support/existingMa
 import { containerSettings, encrypted } from "../../support/hostSettings";
 
 const from = "1.36.4";
-const to = "1.37.1";
+const to = defaultKubernetes;
 
 const machines = new ExistingMachines("closed-e2e", "172.31.207");
 const site = new ClosedSite("172.31.207.1");

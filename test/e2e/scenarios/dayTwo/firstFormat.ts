@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
+import { defaultKubernetes } from "../../../../base/kubernetes";
 import { firstRelease, programOf } from "../../../support/earlierRelease";
 import { autoscalerWorks, metricsSeconds } from "../../support/autoscaler";
 import { isSettled, underTraffic } from "../../support/change";
@@ -9,7 +10,11 @@ import { waitFor } from "../../support/command";
 import { policiesHold } from "../../support/policies";
 import { isHealthyWith } from "../../support/status";
 
-const cluster = localCluster("e2e-format", 218, { controlPlaneNodes: 3, workerNodes: 2 });
+const cluster = localCluster("e2e-format", 218, {
+    kubernetesVersion: defaultKubernetes,
+    controlPlaneNodes: 3,
+    workerNodes: 2,
+});
 
 describe("a running cluster with format 1 of the state", () => {
     before(async function () {

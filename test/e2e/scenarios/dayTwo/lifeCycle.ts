@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
+import { defaultKubernetes } from "../../../../base/kubernetes";
 import { previousRelease, programOf } from "../../../support/earlierRelease";
 import { isSettled } from "../../support/change";
 import { hardeningHolds } from "../../support/hardening";
@@ -8,7 +9,7 @@ import { HostsCluster } from "../../support/hostsCluster";
 import { dataOf, restore, write } from "../../support/restores";
 
 const from = "1.36.4";
-const to = "1.37.1";
+const to = defaultKubernetes;
 
 describe("the life of a hardened cluster of one node on platform hosts", () => {
     const site = new HostsCluster("e2e-life", 241, ["load-balancer", "control-plane-1"]);

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { defaultKubernetes } from "../../../../base/kubernetes";
 import { firstRelease, previousRelease, programOf } from "../../../support/earlierRelease";
 import { keyPair } from "../../../support/keyPair";
 import { isSettled } from "../../support/change";
@@ -81,7 +82,7 @@ describe("a cluster with data, when its operator makes mistakes,", () => {
     });
 
     it("does not record an upgrade with --target", async () => {
-        cluster.configure({ kubernetesVersion: "1.37.1" });
+        cluster.configure({ kubernetesVersion: defaultKubernetes });
         await cluster.pulumi("up", "--target", "**::e2e-mistakes-data").succeeds();
 
         cluster.configure({ kubernetesVersion: from });

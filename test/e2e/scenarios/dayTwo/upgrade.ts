@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { defaultKubernetes } from "../../../../base/kubernetes";
 import { addonsAreRolledOut, isSettled, underTraffic } from "../../support/change";
 import { controlPlanes, localCluster } from "../../support/clusters";
 import { lines, run, waitFor } from "../../support/command";
@@ -6,7 +7,7 @@ import { isAt, killed, killedAt, type Moment } from "../../support/interrupted";
 import { dataOf, snapshots, write } from "../../support/restores";
 
 const from = "1.36.4";
-const to = "1.37.1";
+const to = defaultKubernetes;
 
 /** When an engine is killed, in the order of the steps; once more at a worker. */
 const moments: readonly Moment[] = [

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { defaultKubernetes } from "../../../../base/kubernetes";
 import { userData } from "../../../../components/platforms/aws/userData";
 import { isSettled } from "../../support/change";
 import type { Settings } from "../../support/cluster";
@@ -11,7 +12,7 @@ import { runProbe } from "../../support/virtual/probe";
 import { lightControlPlane } from "../../support/virtual/settings";
 
 const from = "1.36.4";
-const to = "1.37.1";
+const to = defaultKubernetes;
 const node = "control-plane-1";
 const machines = new ExistingMachines("existing-virtual-e2e", "172.31.212");
 const cluster = newCluster("e2e-virtual", {

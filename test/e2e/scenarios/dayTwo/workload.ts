@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { defaultKubernetes } from "../../../../base/kubernetes";
 import { addonsAreRolledOut, underTraffic } from "../../support/change";
 import type { Settings } from "../../support/cluster";
 import { controlPlanes, localCluster } from "../../support/clusters";
@@ -14,7 +15,11 @@ describe("pods on nodes that stay", function () {
     after(() => cluster.stop());
 
     // A drain leaves the pods of a DaemonSet where they are.
-    loseNothing("Kubernetes is upgraded", { kubernetesVersion: "1.37.1" }, [...controlPlanes, "worker-1", "worker-2"]);
+    loseNothing("Kubernetes is upgraded", { kubernetesVersion: defaultKubernetes }, [
+        ...controlPlanes,
+        "worker-1",
+        "worker-2",
+    ]);
     loseNothing("a flag of the API server changes", { apiServerExtraArgs: { "max-requests-inflight": "500" } });
     loseNothing("the first control plane is replaced", { replace: ["control-plane-1"] });
     loseNothing("a worker is replaced", { replace: ["worker-1"] });

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { defaultKubernetes } from "../../../../base/kubernetes";
 import { shortenCertificate } from "../../support/certificates";
 import { change, isSettled, underTraffic } from "../../support/change";
 import { controlPlanes, localCluster } from "../../support/clusters";
@@ -9,7 +10,7 @@ import { isHealthyWith, statusOf, wrong } from "../../support/status";
 import { dataOf, lose, restore, write } from "../../support/restores";
 
 const from = "1.36.4";
-const to = "1.37.1";
+const to = defaultKubernetes;
 
 const cluster = localCluster("e2e-years", 251, {
     kubernetesVersion: from,

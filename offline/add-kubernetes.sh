@@ -1,0 +1,29 @@
+#!/usr/bin/env bash
+# Usage: add-kubernetes.sh VERSION
+# Adds a Kubernetes version: its Go modules and, for a new minor, its record and tables. Resumes if it is run again.
+set -o errexit -o nounset -o pipefail
+# shellcheck source=offline/go.sh
+source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
+
+main() {
+  local version=${1#v} source parts etcd coredns
+  ensure_go
+  cd "$here/.."
+  source=$(source_of "k8s.io/kubernetes@v$version")
+  parts=$(npx tsx offline/record/main.ts "$version" "$source/cmd/kubeadm/app/constants/constants.go")
+  read -r etcd coredns _ <<<"$parts"
+  offline/add-module.sh etcd "${etcd#etcd-}"
+  offline/add-module.sh coredns "${coredns#coredns-}"
+  offline/add-module.sh kubernetes "$version"
+  echo "$parts" >"$modules/kubernetes-$version/parts"
+  # Patch releases share the tables of their minor. The first release may differ from its candidates.
+  if [[ $version =~ ^1\.[0-9]+\.0 || ! -e config/tables/generated/${version%.*}.json ]]; then
+    offline/generate-settings.sh "$version"
+  fi
+  npx tsx scripts/describeKeys.ts
+  npx prettier --log-level warn --write docs/tasks/upgrade.md
+  say "added Kubernetes $version; see \"Adding a Kubernetes version\" in offline/README.md for what to review"
+}
+
+[[ $* =~ ^v?1\.[0-9]+\.([0-9]+|0-rc\.[0-9]+)$ ]] || fail "usage: offline/add-kubernetes.sh VERSION, for example 1.38.0 or 1.38.0-rc.0"
+main "$1"

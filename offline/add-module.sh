@@ -1,0 +1,53 @@
+#!/usr/bin/env bash
+# Usage: add-module.sh kubernetes|etcd|coredns VERSION
+# Creates modules/NAME-VERSION from the closest existing module of that name. Does nothing if it exists.
+set -o errexit -o nounset -o pipefail
+# shellcheck source=offline/go.sh
+source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
+name=$1 version=$2
+
+main() {
+  [[ ! -d $modules/$name-$version ]] || return 0
+  work=$(mktemp -d)
+  trap 'rm -rf "$work"' EXIT
+  cp --recursive "$(closest_module)" "$work/module"
+  cd "$work/module"
+  "require_$name"
+  # -e: the tests of dependencies may import modules that the proxy does not have.
+  go mod tidy -e
+  mv "$work/module" "$modules/$name-$version"
+  echo "$name-$version" >>"$here/unaligned.txt"
+}
+
+# The newest module of the same minor version, or else the newest of all.
+closest_module() {
+  { compgen -G "$modules/$name-$(cut -d . -f 1,2 <<<"$version").*" || compgen -G "$modules/$name-*"; } |
+    sort --version-sort | tail -n 1
+}
+
+# Kubernetes replaces its staging modules (k8s.io/api and so on) with local folders. Each is published as v0.MINOR.PATCH.
+require_kubernetes() {
+  local source language staging
+  source=$(source_of "k8s.io/kubernetes@v$version")
+  language=$(sed --quiet 's/^go //p' "$source/go.mod")
+  go mod edit -go "$language" -godebug "default=go${language%.*}"
+  while read -r staging _; do
+    go mod edit -replace "$staging=$staging@v0.${version#1.}"
+  done < <(grep --fixed-strings '=> ./staging/' "$source/go.mod")
+  go mod edit -require "k8s.io/kubernetes@v$version"
+}
+
+require_etcd() {
+  go get go.etcd.io/etcd/{etcdctl,etcdutl,server}"/v3@v$version"
+}
+
+# Also replaces the plugin imports of main.go with those of this version.
+require_coredns() {
+  local source
+  source=$(source_of "github.com/coredns/coredns@v$version")
+  grep '_ "' "$source/core/plugin/zplugin.go" | grep --invert-match --extended-regexp '/(azure|clouddns|route53)"' >"$work/plugins"
+  sed --in-place --expression "/caddy\/onevent/r $work/plugins" --expression '/_ "/d' main.go
+  go mod edit -require "github.com/coredns/coredns@v$version"
+}
+
+main
