@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
+import { defaultKubernetes } from "../../../../base/kubernetes";
 import { previousRelease, programOf } from "../../../support/earlierRelease";
 import { metricsSeconds } from "../../support/autoscaler";
 import { change, isSettled, underTraffic } from "../../support/change";
@@ -9,7 +10,7 @@ import { lines, run, waitFor } from "../../support/command";
 import { isAt, killedAt } from "../../support/interrupted";
 
 const from = "1.36.4";
-const to = "1.37.1";
+const to = defaultKubernetes;
 const workers = ["worker-1", "worker-2", "worker-3"];
 
 const cluster = localCluster("e2e-migration", 202, { kubernetesVersion: from, controlPlaneNodes: 3, workerNodes: 3 });
