@@ -20,7 +20,7 @@ config:
     description: Name of the cluster in kubeconfigs, as a DNS label; for example prod-1
     default: ""
   kubernetesVersion:
-    description: Full Kubernetes version, of a supported minor; for example 1.37.1
+    description: Full Kubernetes version, of a supported minor; for example 1.37.3
     default: ""
   controlPlaneNodes:
     description: "Number of control planes: 1, 3, 5 or 7; for example 3"

@@ -1,5 +1,5 @@
 /** The version of a new cluster that does not set `kubernetesVersion`. */
-export const defaultKubernetes = "1.37.1";
+export const defaultKubernetes = "1.37.3";
 
 /** Everything that depends on the Kubernetes minor version, except the tables in config/tables/generated. */
 export interface KubernetesMinor {
