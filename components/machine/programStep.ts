@@ -10,6 +10,11 @@ export interface ProgramStepArgs extends Pick<local.CommandArgs, "stdin" | "dele
     readonly server: StepServer;
     /** Values whose change runs the step again. */
     readonly triggers: readonly pulumi.Input<string>[];
+    /**
+     * Outputs that `run` reads. The step starts only after they have resolved: waiting inside `run` could use up
+     * Pulumi's parallel operations, and so block the resources that produce them.
+     */
+    readonly reads?: unknown;
     /** The step's work. Its result becomes `stdout`. */
     readonly run: (signal: AbortSignal) => Promise<string>;
 }
@@ -23,13 +28,14 @@ export class ProgramStep extends local.Command {
     private readonly desired: unknown;
 
     constructor(name: string, args: ProgramStepArgs, opts: pulumi.CustomResourceOptions) {
-        const { server, run, triggers, ...inputs } = args;
+        const { server, run, triggers, reads, ...inputs } = args;
+        const none = (): pulumi.Resource[] => [];
         // Pulumi keeps its settings in the async context, which a socket's callbacks do not inherit.
         const handler = AsyncResource.bind((stop: AbortController) => whileEngineRuns(run, stop));
         super(
             name,
             { ...inputs, create: server.add(name, handler), triggers: [...triggers], addPreviousOutputInEnv: false },
-            opts,
+            pulumi.mergeOptions(opts, { dependsOn: resolveOutputs(reads).then(none, none) }),
         );
         this.desired = [triggers, inputs.stdin];
         const finish = (): void => {

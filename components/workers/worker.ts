@@ -50,6 +50,7 @@ export class Worker {
                 triggers: [machine.identity],
                 // This date changes until an update completes, so that a failed join is retried with current settings.
                 stdin: admission.since,
+                reads: [this.identity, machine.connection, machine.address, context.endpoint],
                 run: (signal) => runtime.slots(() => this.prepare(signal)).then(() => ""),
             },
             { parent, dependsOn: [...args.dependsOn], deleteBeforeReplace: machine.surges !== true },

@@ -41,6 +41,7 @@ export class WorkerMachines extends pulumi.ComponentResource {
             {
                 server: this.server,
                 triggers,
+                reads: values,
                 run: async (signal) => runLocally(script.render(await resolveKnown(values)), { signal }),
                 delete: removeContainer(`${args.clusterName}-${args.spec.name}`),
                 logging: "stderr",

@@ -132,6 +132,20 @@ describe("ProgramStep", () => {
         assert.doesNotMatch(readdirSync(computer.path("")).join(), /pulumi-kubeadm\./);
     });
 
+    it("starts only after the outputs that it reads have resolved", async () => {
+        const engine = await mockPulumi();
+        const server = new StepServer(pulumi.output("cluster"));
+        const [reads, resolve] = pulumi.deferredOutput<string>();
+
+        new ProgramStep("reader", { server, triggers: [], reads, run: answer("") }, {});
+        resolve(new ProgramStep("source", { server, triggers: [], run: answer("") }, {}).id);
+
+        assert.deepEqual(
+            (await engine.resources()).map(({ name }) => name),
+            ["source", "reader"],
+        );
+    });
+
     it("aborts its function when the connection to the engine closes", async () => {
         const { monitor } = await mockPulumi(creating);
         Object.assign(monitor, { getChannel: () => ({ getConnectivityState: () => 0 }) });

@@ -17,13 +17,19 @@ export function fatesSaid(happens: readonly Happening[]): string[][] {
 }
 
 /** What became of each machine in an update, in the order in which they were done, cut as the review's lists are. */
-export function fatesIn(steps: readonly Step[], happens: readonly Happening[]): string[][] {
+export function fatesIn(
+    steps: readonly Step[],
+    happens: readonly Happening[],
+    reported?: readonly string[],
+): string[][] {
     const ofMachines = steps.filter(({ type }) => type.startsWith("command:"));
-    // The events do not say which workers a rollout changed, so it counts for those that the review names.
+    // With a stand-in plugin no rollout runs or reports its workers, so it counts for those that the review names.
     const rollout = ofMachines.filter(({ name }) => name === "worker-rollout");
-    const rolledOut = groupsOf(happens)
-        .filter(({ what }) => rollout.length > 0 && fateSaid(what) !== "leaves")
-        .flatMap(({ nodes }) => nodes.filter((node) => node.startsWith("worker-")));
+    const rolledOut =
+        reported ??
+        groupsOf(happens)
+            .filter(({ what }) => rollout.length > 0 && fateSaid(what) !== "leaves")
+            .flatMap(({ nodes }) => nodes.filter((node) => node.startsWith("worker-")));
     const machines = [...new Set([...rolledOut, ...ofMachines.flatMap(({ name }) => machineOf(name) ?? [])])];
     const done = machines
         .map((machine) => {

@@ -65,6 +65,6 @@ async function isDone(happens: readonly Happening[]): Promise<void> {
 
     const after = await running(cluster);
     const steps = update.events.steps();
-    assert.deepEqual(fatesIn(steps, happens), fatesSaid(happens));
+    assert.deepEqual(fatesIn(steps, happens, update.events.rolledOut()), fatesSaid(happens));
     assert.deepEqual(restarted(before, after), restartsSaid(happens));
 }
