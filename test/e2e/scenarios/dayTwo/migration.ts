@@ -53,7 +53,7 @@ describe(`a running cluster of commit ${previousRelease}, whose workers have the
             await list("nodes", "{.status.nodeInfo.kubeletVersion}{.spec.unschedulable}"),
             machines.map(() => `v${to}`),
         );
-        assert.deepEqual(await list("pods", "{.metadata.name}"), []);
+        assert.equal(await cluster.kubectl(["get", "pods", "--output", "name"]), "");
     });
 
     it("has kubelet certificates that metrics-server accepts", async () => {
