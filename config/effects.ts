@@ -20,7 +20,7 @@ export interface Impact {
 /** One line of a preview: what `pulumi up` does, and to which machines. */
 export interface Effect extends Impact {
     readonly nodes: readonly string[];
-    /** What caused the effect, usually the config key that was edited; empty if unknown. */
+    /** Why the nodes change, usually the name of the edited config key; empty if unknown. */
     readonly cause: string;
 }
 

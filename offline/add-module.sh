@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Usage: add-module.sh kubernetes|etcd|coredns VERSION
-# Creates modules/NAME-VERSION from the closest existing module of that name. Does nothing if it exists.
+# Creates modules/NAME-VERSION from the module of the nearest version, unless that folder already exists.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"

@@ -19,7 +19,7 @@ export interface ClusterPreview {
 export interface SplitPreview {
     /** The KubeadmCluster components, sorted by name. */
     readonly components: readonly ClusterPreview[];
-    /** The part of the preview outside all KubeadmCluster components. Without components, this is the whole preview. */
+    /** The cluster that is configured in the stack file. It has no steps if the program uses KubeadmCluster instead. */
     readonly program: ClusterPreview;
     /** Planned operations on resources that the user declared alongside the KubeadmCluster components. */
     readonly otherSteps: readonly Step[];

@@ -33,6 +33,6 @@ export async function planScript({ path, args = [], env = {} }: ScriptCall): Pro
     if (exitCode !== 0) {
         return { work: [], problems: [stderr.trim().replaceAll("\n", " ") || `${path} exited with code ${exitCode}`] };
     }
-    // Each output line is a task name, except for an absolute path, which a script prints when it has nothing to do.
+    // Each output line names a pending task. A script without pending tasks prints the path of its result instead.
     return { work: stdout.split("\n").filter((line) => line !== "" && !line.startsWith("/")), problems: [] };
 }

@@ -331,7 +331,7 @@ function staying(before: readonly string[], after: readonly string[]): string[] 
     return after.filter((name) => before.includes(name));
 }
 
-/** The name under which a preview lists the instances of these autoscaling pools; empty if there are no pools. */
+/** A label that stands for all instances of these autoscaling pools in a list of node names. */
 function instancesOf(pools: readonly string[]): string[] {
     return pools.length === 0 ? [] : [`instances of ${pools.join(", ")}`];
 }

@@ -1,8 +1,8 @@
 import { leafValidityHours } from "../pki/certificates";
 
 /**
- * For each node, the date on which its certificates were last found to need renewal: today if they expire within
- * `days`, otherwise the recorded date. A new date triggers the renewal.
+ * The date of each node's latest certificate renewal: today if its certificates expire within `days`, otherwise the
+ * date in `before`. A new date triggers the renewal.
  *
  * @param expiries - the earliest certificate expiry date of each node, such as `2027-11-21`
  */

@@ -113,8 +113,8 @@ function knownFields(map: Args): Args {
 }
 
 /**
- * Derives the node counts from the machine names. For example, worker-1 and worker-3 give a count of 3, with worker-2
- * in `withoutNodes`.
+ * Derives each pool's count from the highest number in its machine names, and lists the skipped numbers in
+ * `withoutNodes`.
  */
 function nodeCounts(args: Args, machines: readonly string[]): Args {
     const pools = isMap(args["workerPools"]) ? args["workerPools"] : {};

@@ -3,7 +3,7 @@
 : "${KUBELET_FLAGS[@]-}"
 : "${state_folder:?}" "${patches_folder:?}" "${log_file?}"
 
-# Backup of the kubelet config, kept until the kubelet is healthy.
+# kubelet_mark is a backup of the kubelet config, kept until the kubelet is healthy.
 readonly kubelet_mark=$state_folder/kubelet-changes kubelet_config=/var/lib/kubelet/config.yaml
 readonly kubelet_flags=/var/lib/kubelet/kubeadm-flags.env kubelet_flags_before=$state_folder/kubelet-flags-before
 # Backup of the kubelet binary and of the file that holds its version.
