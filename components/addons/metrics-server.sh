@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Deploys metrics-server, registers its APIService, or removes both, depending on $DO. If the cluster already has
-# another metrics API provider, this metrics-server is removed.
+# Deploys metrics-server, registers its APIService, or removes both, depending on $DO.
+# If the cluster already has another metrics API provider, this metrics-server is removed.
 : "${DO:?}" "${MANIFEST:?}" "${API:?}" "${SERVICE:?}"
 
 metrics_limit_seconds=300

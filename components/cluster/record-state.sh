@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Stores the Pulumi state's ID and revision number (SERIAL) in a ConfigMap, so that an outdated copy of the state can be
-# detected. During `pulumi destroy`, it only checks that the state is current.
+# Stores the Pulumi state's ID and revision number (SERIAL) in a ConfigMap, to detect outdated copies of the state.
+# During `pulumi destroy`, it only checks that the state is current.
 : "${SERIAL:?}" "${MANIFEST:?}"
 
 main() {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Replaces the init script once the cluster exists, so that the cluster is never initialized twice. Pulumi runs it only
-# if the init resource was lost from the state, and it then fails with an explanation.
+# Replaces the init script once the cluster exists, so that the cluster is never initialized twice.
+# Pulumi runs it only if the init resource was lost from the state, and it then fails with an explanation.
 
 main() {
   phase "looking for the init step in the Pulumi state"

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Runs a script on a machine over SSH, from the operator's computer. $CLAIM holds the script, gzipped and in base64. The
-# `delete` action succeeds even if the machine is unreachable, so that a dead machine can be replaced.
+# Runs a script on a machine over SSH, from the operator's computer.
+# $CLAIM holds the script, gzipped and in base64. The `delete` action succeeds even if the machine is unreachable, so
+# that a dead machine can be replaced.
 : "${CLAIM:?}" "${reported:?}"
 
 # The exit code of ssh for any connection or authentication error.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Applies sysctls with wildcards, such as net.ipv4.conf.lxc*.rp_filter, to the existing network interfaces. systemd
-# applies them to interfaces created later.
+# Applies sysctls with wildcards, such as net.ipv4.conf.lxc*.rp_filter, to the existing network interfaces.
+# systemd applies them to interfaces created later.
 : "${GLOBS[@]-}" "${EXPLICIT[@]-}" "${PREPARED?}"
 
 # This file name sorts before that of the sysctls without wildcards, so that those take precedence.

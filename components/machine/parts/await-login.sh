@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Waits until SSH and sudo work on a new machine, before over-ssh.sh runs a script there. MAY_BE_BOOTING is true if this
-# `pulumi up` may have just created the machine.
+# Waits until SSH and sudo work on a new machine, before over-ssh.sh runs a script there.
+# MAY_BE_BOOTING is true if this `pulumi up` may have just created the machine.
 : "${MAY_BE_BOOTING:?}"
 
 # The timeout of each of two waits: for sshd to answer, and for the login to succeed.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Protects a node that was set up by other means. Without this check, init.sh and join.sh would mistake its files for
-# the leftovers of a failed join, and reset it.
+# Protects a node that was set up by other means.
+# Without this check, init.sh and join.sh would mistake its files for the leftovers of a failed join, and reset it.
 
 readonly begun_record=/var/lib/pulumi-kubeadm/node-begun
 

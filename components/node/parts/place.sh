@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Helpers for Node names with a suffix. On AWS, a replacement joins before the old machine is removed, so each Node
-# needs a unique name: NODE is worker-1-i3f9a2, and PLACE is the configured name, worker-1. Elsewhere, PLACE equals
-# NODE.
+# Helpers for Node names with a suffix.
+# On AWS, a replacement joins before the old machine is removed, so each Node needs a unique name: NODE is
+# worker-1-i3f9a2, and PLACE is the configured name, worker-1. Elsewhere, PLACE equals NODE.
 : "${PLACE:?}"
 
 has_name_suffix() {

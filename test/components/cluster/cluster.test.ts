@@ -24,6 +24,12 @@ const controlPlanes = ["control-plane-1", "control-plane-2", "control-plane-3"];
 const workers = ["worker-1", "worker-2"];
 const nodes = [...controlPlanes, ...workers];
 const workerCommands = ["admit", "join", "prepare"];
+const documents = [
+    "cluster-configuration",
+    "control-plane-patches",
+    "kube-proxy-configuration",
+    "kubelet-configuration",
+].map((name) => `Document ${name}`);
 const steps = ["admit", "drain", "join", "membership", "prepare", "settle"];
 
 describe("Cluster", () => {
@@ -36,6 +42,7 @@ describe("Cluster", () => {
                 "Addon flannel",
                 "Addon metrics-server",
                 "Addon network-policies",
+                ...documents,
                 "LoadBalancer dev-load-balancer",
                 "Node control-plane-1",
                 "Pki dev-pki",
@@ -85,6 +92,7 @@ describe("Cluster", () => {
             "Addon flannel",
             "Addon metrics-server",
             "Addon network-policies",
+            ...documents,
             "LoadBalancer dev-load-balancer",
             ...controlPlanes.map((node) => `Node ${node}`),
             "Node worker-pool",
@@ -550,7 +558,7 @@ describe("the secrets of a Cluster", () => {
     it("are not inputs of any component, since previews show those", () => {
         const components = resources.filter(({ type }) => type.startsWith("kubeadm:"));
 
-        assert.equal(components.length, 16);
+        assert.equal(components.length, 20);
         assert.deepEqual(
             components.filter(({ inputs }) => secret.test(text(inputs))).map(({ name }) => name),
             [],
