@@ -31,7 +31,7 @@ const newerSyntax: Readonly<Record<string, RegExp>> = {
     "|&, &>> or ;&": /\|&|&>>|;&/,
     "the test -v": /\[\[ (! )?-v /,
     "empty arrays, which are unset under nounset": /=\(\)/,
-    "secrets in here-strings, which are temporary files": /<<<"\$\{?(\w*KEY|CLAIM|QUESTION)/,
+    "secrets in here-strings, which are temporary files": /<<<"\$\{?(\w*KEY|CLAIM|QUESTION|REMOTE_INPUT)/,
 };
 
 const login = {
@@ -73,6 +73,7 @@ describe("the scripts for the operator's computer, on macOS", () => {
             ["ask-machine.sh", "ssh.sh"],
             ["over-ssh.sh", "ssh.sh"],
             ["over-ssh.sh", "ssh.sh", "await-login.sh"],
+            ["run-on-machine.sh", "ssh.sh"],
             ["send-snapshot.sh", "ssh.sh"],
         ]);
     });
@@ -85,6 +86,7 @@ describe("the scripts for the operator's computer, on macOS", () => {
                 "await-login.sh",
                 "ask-machine.sh",
                 "over-ssh.sh",
+                "run-on-machine.sh",
                 "send-snapshot.sh",
             ];
             const lines = files.flatMap((file) => scriptText(file).split("\n"));
@@ -158,6 +160,14 @@ describe("the scripts for the operator's computer, on macOS", () => {
             const result = run("ask-machine", { QUESTION: "the question" });
 
             assert.deepEqual(result, { status: 0, stdout: "the question\n", stderr: "" });
+        });
+
+        it(`pass on the exit code ${status} of ssh to a rollout`, () => {
+            install("ssh", `cat; exit ${status}`);
+
+            const result = run("run-on-machine", { REMOTE_COMMAND: "bash", REMOTE_INPUT: "the script" });
+
+            assert.deepEqual(result, { status, stdout: "the script\n", stderr: "" });
         });
     }
 

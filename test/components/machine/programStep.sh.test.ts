@@ -133,17 +133,16 @@ describe("ProgramStep", () => {
     });
 
     it("starts only after the outputs that it reads have resolved", async () => {
-        const engine = await mockPulumi();
+        const created: string[] = [];
+        const engine = await mockPulumi({ outputs: ({ name }) => ({ position: created.push(name) }) });
         const server = new StepServer(pulumi.output("cluster"));
         const [reads, resolve] = pulumi.deferredOutput<string>();
 
         new ProgramStep("reader", { server, triggers: [], reads, run: answer("") }, {});
         resolve(new ProgramStep("source", { server, triggers: [], run: answer("") }, {}).id);
 
-        assert.deepEqual(
-            (await engine.resources()).map(({ name }) => name),
-            ["source", "reader"],
-        );
+        await engine.resources();
+        assert.deepEqual(created, ["source", "reader"]);
     });
 
     it("aborts its function when the connection to the engine closes", async () => {
