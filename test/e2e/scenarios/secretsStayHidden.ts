@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { found, needlesOf } from "../support/secrets";
+import { bootstrapToken } from "../../../components/pki/workerCredentials";
+import { found, needles as needlesIn, needlesOf } from "../support/secrets";
 import { cluster, commandLines, nodes } from "../support/shared";
 
 /** Where secrets of the state belong on a machine, besides its own host key. */
@@ -11,6 +12,7 @@ const belongsOnControlPlane = [
     /^\/var\/lib\/(etcd\/member\/(snap|wal)|pulumi-kubeadm\/etcd-snapshots)\//,
 ];
 const belongsOnNode = /^\/etc\/kubernetes\/pki\/kubelet\.key$/;
+const belongsOnWorker = /^\/var\/lib\/pulumi-kubeadm\/steps\/join$/;
 const hostKey = /^\/etc\/ssh\/ssh_host_ed25519_key$/;
 
 describe("every secret of the state", () => {
@@ -19,7 +21,8 @@ describe("every secret of the state", () => {
     before(async () => {
         await cluster.isStarted();
         const passphrase = readFileSync(join(cluster.folder, "passphrase"), "utf8").trim();
-        needles = [passphrase, ...needlesOf(await cluster.state())];
+        const state = await cluster.state();
+        needles = [passphrase, ...needlesOf(state), ...(await derivedSecrets(state)).flatMap(needlesIn)];
         assert.ok(needles.length > 40, `only ${needles.length} secrets were found in the state`);
     });
 
@@ -44,6 +47,7 @@ describe("every secret of the state", () => {
             const belongs = [
                 hostKey,
                 ...(nodes.includes(machine) ? [belongsOnNode] : []),
+                ...(machine.startsWith("worker") ? [belongsOnWorker] : []),
                 ...(machine.startsWith("control-plane") ? belongsOnControlPlane : []),
             ];
             const files = (await filesWith(machine, needles)).trim().split("\n");
@@ -63,6 +67,23 @@ describe("every secret of the state", () => {
         }
     });
 });
+
+/** The workers' tokens and keys, which are derived instead of stored. */
+async function derivedSecrets(state: unknown): Promise<string[]> {
+    const { resources } = (
+        state as { deployment: { resources: { urn: string; outputs: Record<string, { plaintext: string }> }[] } }
+    ).deployment;
+    const seedResource = resources.find(({ urn }) => urn.endsWith("-encryption-seed"));
+    const seed = JSON.parse(seedResource?.outputs["result"]?.plaintext ?? "") as string;
+    const { admissions } = (await cluster.output("facts")) as { admissions: Record<string, { machine: string }> };
+    const secrets = Object.entries(admissions)
+        .filter(([node]) => node.startsWith("worker"))
+        .map(async ([node, { machine }]) => [
+            bootstrapToken({ seed, node, machine }),
+            await cluster.onMachine(node, "cat /etc/kubernetes/pki/kubelet.key /etc/ssh/ssh_host_ed25519_key"),
+        ]);
+    return (await Promise.all(secrets)).flat();
+}
 
 /** "mode path" of each file of a machine that holds one of the texts. */
 function filesWith(machine: string, texts: readonly string[]): Promise<string> {

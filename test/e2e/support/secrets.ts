@@ -34,7 +34,7 @@ function isPublic(key: string): boolean {
 }
 
 /** A script or a kubeconfig is secret for the keys in it; a value of one line for itself. */
-function needles(text: string): string[] {
+export function needles(text: string): string[] {
     const keys = [...text.matchAll(/-----BEGIN [A-Z ]*PRIVATE KEY-----\n([\s\S]*?)\n-----END/g)];
     const encoded = [...text.matchAll(/client-key-data: *(\S+)/g)].map(([, data]) => middle(data ?? ""));
     const isOneLine = !text.includes("\n") && text.length >= shortestSecret;
