@@ -21,6 +21,11 @@ export async function resourcesOfStack(): Promise<Resources> {
     return unwrapSecrets(outputs ?? {}) as Resources;
 }
 
+/** The resource name at the end of a URN. */
+export function nameInUrn(urn: string): string {
+    return urn.slice(urn.lastIndexOf("::") + 2);
+}
+
 /**
  * Unwraps nested secrets. The Pulumi SDK leaves a secret wrapped if it contains another secret, as a connection with a
  * private key does.

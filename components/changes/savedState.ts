@@ -3,7 +3,7 @@ import type { Connection } from "../machine/machine";
 import { fingerprint, type Fingerprints, permanentKeys } from "../pki/fingerprints";
 import { kubeconfig } from "../pki/kubeconfig";
 import type { ClusterFacts } from "./clusterFacts";
-import type { Resources } from "./lastOutputs";
+import { nameInUrn, type Resources } from "./lastOutputs";
 
 /**
  * Cluster details read from the resources in the Pulumi state. Unlike the stack outputs, they reflect an interrupted
@@ -29,7 +29,7 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     const byName = new Map(
         Object.entries(resources)
             .filter(([urn]) => urn.includes("kubeadm:index:"))
-            .map(([urn, { outputs }]) => [urn.slice(urn.lastIndexOf("::") + 2), outputs]),
+            .map(([urn, { outputs }]) => [nameInUrn(urn), outputs]),
     );
     const output = (name: string, field: string): unknown => byName.get(`${clusterName}-${name}`)?.[field];
     const text = (name: string, field: string): string => {

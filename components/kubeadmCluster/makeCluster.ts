@@ -5,7 +5,7 @@ import { changeEffects } from "../changes/changeEffects";
 import { facts, knownNodes, parseFacts } from "../changes/clusterFacts";
 import { configDigest } from "../changes/configDigest";
 import { keyVersionOf } from "../changes/encryption";
-import type { Resources } from "../changes/lastOutputs";
+import { nameInUrn, type Resources } from "../changes/lastOutputs";
 import { recognizeMachines } from "../changes/newHostKeys";
 import { type LastOutputs, carryOverFacts } from "../changes/remembered";
 import { asksForRestore, neverRestored } from "../changes/restores";
@@ -90,7 +90,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
 
     const { origin } = after.restore;
     const data = clusterDataMarker(`${config.clusterName}-data`, asked, opts);
-    const existingResources = new Set(Object.keys(resources).map((urn) => urn.slice(urn.lastIndexOf("::") + 2)));
+    const existingResources = new Set(Object.keys(resources).map(nameInUrn));
     const records = { ...after, exists: before !== undefined, isRestored: asked, existingResources };
     const platform = await createPlatform(config, records, data);
     const steps = trackSteps();

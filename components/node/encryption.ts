@@ -10,15 +10,15 @@ const script = new Script("components/node/set-encryption.sh");
 
 /**
  * A step that configures Secrets encryption on a control plane. With `read` the API server can decrypt with all keys;
- * with `write` it also encrypts with the newest. Returns no step for a worker, or if encryption is off.
+ * with `write` it also encrypts with the newest. Returns no step if encryption is off.
  */
 export function encryptionStep(
     name: string,
     use: "read" | "write",
-    { machine, role, admission, context: { pki, encryptionKeyVersion } }: NodeArgs,
+    { machine, admission, context: { pki, encryptionKeyVersion } }: NodeArgs,
     opts: pulumi.CustomResourceOptions,
 ): RemoteScript[] {
-    if (role === "worker" || encryptionKeyVersion === 0) {
+    if (encryptionKeyVersion === 0) {
         return [];
     }
     const values = {

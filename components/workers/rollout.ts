@@ -1,4 +1,5 @@
 import pLimit, { type LimitFunction } from "p-limit";
+import { messageOf } from "../../config/values/readers";
 import { type Action, actionFor, disrupted, pending, type WorkerRecord } from "./rolloutPlan";
 import type { Worker } from "./worker";
 
@@ -120,7 +121,7 @@ export class Rollout {
                 signal.throwIfAborted();
                 await work();
             } catch (error) {
-                this.failures.set(name, error instanceof Error ? error.message : String(error));
+                this.failures.set(name, messageOf(error));
                 if (!signal.aborted) {
                     log(`${name}: failed`);
                 }
