@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
-import { rmSync } from "node:fs";
 import { EventLog } from "../e2e/support/events";
-import { firstRelease, previousRelease, programOf, secondFormatRelease } from "../support/earlierRelease";
+import { firstRelease, previousRelease, secondFormatRelease } from "../support/earlierRelease";
+import { withStackOf } from "./support/earlierStack";
 import { up } from "./support/mistakes";
 import { requireEngine } from "./support/requireEngine";
-import { StandInStack } from "./support/standInStack";
 
 const releases = [
     { commit: firstRelease, gains: "dev-pki-encryption-seed" },
@@ -19,13 +18,8 @@ for (const { commit, gains } of releases) {
     describe(`a stack of commit ${commit}`, () => {
         it("keeps its machines, keys and nodes in one update, after which that commit refuses it", function () {
             requireEngine(this);
-            const earlier = programOf(commit, this);
-            const stack = new StandInStack();
-            const { program } = stack;
-            try {
-                stack.program = earlier;
-                stack.up({});
-                stack.program = program;
+            withStackOf(commit, this, (stack, earlier) => {
+                const { program } = stack;
 
                 const steps = new EventLog(stack.up({})).steps();
 
@@ -49,10 +43,7 @@ for (const { commit, gains } of releases) {
                 assert.deepEqual(stack.log(), []);
                 stack.program = program;
                 assert.deepEqual(new EventLog(stack.up({})).work(), []);
-            } finally {
-                stack.remove();
-                rmSync(earlier, { recursive: true });
-            }
+            });
         });
     });
 }

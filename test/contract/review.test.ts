@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readFileSync, rmSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { defaultKubernetes } from "../../base/kubernetes";
 import { differences } from "../../cli/review/against";
 import { readPreview } from "../../cli/review/preview";
@@ -7,7 +7,8 @@ import { type Review, reviewOf } from "../../cli/review/review";
 import { text } from "../../cli/review/text";
 import { EventLog } from "../e2e/support/events";
 import { fatesIn, fatesSaid } from "../e2e/support/fates";
-import { previousRelease, programOf } from "../support/earlierRelease";
+import { previousRelease } from "../support/earlierRelease";
+import { withStackOf } from "./support/earlierStack";
 import { snapshot, snapshotFile } from "../support/snapshot";
 import { requireEngine } from "./support/requireEngine";
 import { StandInStack } from "./support/standInStack";
@@ -403,14 +404,7 @@ describe("the review of an edit, as the real engine previews it", function () {
     });
 
     it("reconciles the workers of an earlier release, and removes none", function () {
-        const earlier = programOf(previousRelease, this);
-        const stack = new StandInStack();
-        const { program } = stack;
-        try {
-            stack.program = earlier;
-            stack.up({});
-            stack.program = program;
-
+        withStackOf(previousRelease, this, (stack) => {
             const { happens, steps } = reviewOf("dev", readPreview(stack.preview({})));
 
             assert.ok(steps.includes("delete worker-1") && steps.includes("delete machines-worker-1"));
@@ -422,10 +416,7 @@ describe("the review of an edit, as the real engine previews it", function () {
                 happens.find(({ nodes }) => nodes.join() === "worker-1,worker-2")?.what ?? "",
                 /is reconciled/,
             );
-        } finally {
-            stack.remove();
-            rmSync(earlier, { recursive: true });
-        }
+        });
     });
 
     describe("is kept to", () => {
