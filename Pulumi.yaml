@@ -145,6 +145,30 @@ config:
   metricsServer:
     description: "Whether metrics-server is installed: installed or none; for example installed"
     default: installed
+  ingress:
+    description: "Ingress controller behind ports 80 and 443 of the load balancer: traefik or none; for example traefik"
+    default: ""
+  traefik:
+    description: "Settings for ingress: traefik: replicas, flags, image, address and maxConnections; for example {flags: {accesslog: true}}"
+    default: ""
+  gatewayApi:
+    description: Installs the standard CRDs of Gateway API, and lets Traefik serve Gateways; for example true
+    default: ""
+  storage:
+    description: "StorageClass for volumes on the nodes' own disks: local-path or none; for example local-path"
+    default: ""
+  loadBalancerAddresses:
+    description: Unused addresses, CIDRs or ranges in the nodes' network, which MetalLB gives to Services of type LoadBalancer; for example [172.30.0.200-172.30.0.220]
+    default: ""
+  manifests:
+    description: Manifests to apply in order, each with name and one of url, file and yaml
+    default: ""
+  charts:
+    description: Helm charts to install in order, each with name and either url or file
+    default: ""
+  addonSecrets:
+    description: Secret values for charts and manifests, by the name of the entry; set it with pulumi config set --secret addonSecrets
+    default: ""
   hardened:
     description: Enables encryption of Secrets, an audit log, the baseline Pod Security Standard and CIS benchmark settings; for example true
     default: ""
@@ -210,6 +234,12 @@ config:
   localApiPort:
     description: Port on this computer's 127.0.0.1 for the API server (platform local) or for the tunnel to it (platform aws); for example 16443
     default: 16443
+  localHttpPort:
+    description: Port on this computer's 127.0.0.1 for HTTP to the ingress of platform local; for example 18080
+    default: 18080
+  localHttpsPort:
+    description: Port on this computer's 127.0.0.1 for HTTPS to the ingress of platform local; for example 18443
+    default: 18443
   localLoadBalancers:
     description: "Number of load balancers on platform local: 1, or 2 that share a virtual IP; for example 1"
     default: 1
@@ -248,6 +278,12 @@ config:
   awsPublicEndpoint:
     description: Whether to add an internet-facing load balancer through which awsAllowedCidrs can reach the API server; for example false
     default: false
+  awsPublicIngress:
+    description: Whether the load balancer of ingress is internet-facing; for example true
+    default: ""
+  awsIngressCidrs:
+    description: CIDRs that may connect to ports 80 and 443 of the load balancer of ingress; for example [0.0.0.0/0]
+    default: ""
   awsArchitecture:
     description: "CPU architecture of the EC2 instances: arm64 or amd64; for example arm64"
     default: arm64

@@ -22,7 +22,7 @@ export = async () => {
     }
     const [last, resources] = await Promise.all([lastOutputsOfStack(), resourcesOfStack()]);
     const config = readConfig(platforms, parseFacts(last.facts)?.kubernetesVersion);
-    const { cluster, platform, facts, nodes, access, keyOutput } = await makeCluster({
+    const { cluster, platform, facts, nodes, access, keyOutput, appsOutput } = await makeCluster({
         config,
         last,
         resources,
@@ -41,6 +41,7 @@ export = async () => {
         knownHosts: platform.knownHosts,
         sshCommands: cluster.sshCommands,
         access,
+        ...appsOutput,
         ...keyOutput,
         ...(config.etcdSnapshots.to === undefined
             ? {}

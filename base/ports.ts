@@ -4,3 +4,11 @@ export const apiServerPort = 6443;
 export const haproxyStatisticsPort = 8404;
 /** Health check path on the statistics port. Returns an error while HAProxy has no healthy API server. */
 export const haproxyHealthPath = "/health";
+/** The ports on which the load balancers accept the traffic of applications. */
+export const ingressPorts = { http: 80, https: 443 } as const;
+/** Traefik's node ports. They are in the band that Kubernetes assigns last. */
+export const ingressNodePorts = { http: 30070, https: 30071, health: 30072 } as const;
+/** Health check path on Traefik's health port. Returns 503 while the pod shuts down. */
+export const ingressHealthPath = "/ping";
+/** HAProxy's default limit for all ports together, chosen to fit within 20000 open files. */
+export const haproxyMaxConnections = 8000;

@@ -1,5 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
+import { addonRules, publicAddonKeys, secretInPublicKey } from "./rules/addons";
+import { ingressRules } from "./rules/serving";
 import { addressRules } from "./rules/addresses";
 import { autoscalingRules } from "./rules/autoscaling";
 import type { ClusterConfig } from "./clusterConfig";
@@ -59,6 +61,8 @@ const rules: readonly Rule[] = [
     subnetRules,
     policyRules,
     ciliumRules,
+    addonRules,
+    ingressRules,
     addressRules,
     dnsRules,
     extraArgsRules,
@@ -95,6 +99,10 @@ export function readConfig(platforms: Platforms, runningVersion?: string): Clust
             texts[key.slice(prefix.length)] = value;
         }
     }
+    const encrypted = publicAddonKeys.filter((key) =>
+        process.env.PULUMI_CONFIG_SECRET_KEYS?.includes(`"${prefix}${key}"`),
+    );
+    throwAll(`Pulumi.${pulumi.getStack()}.yaml`, encrypted.map(secretInPublicKey));
     const typed = { file: stackFile(), project: pulumi.getProject() };
     const given = withRunningVersion(texts, runningVersion);
     return parseConfig(platforms, pulumi.getStack(), given, plainTextSecrets(prefix, texts), typed);

@@ -6,6 +6,8 @@ import { hostsKeys } from "../components/platforms/hosts/settings";
 import { localKeys } from "../components/platforms/local/settings";
 import { instanceRefreshText, restarts } from "./effects";
 import type { Keys } from "./key";
+import { addonSecrets, charts, manifests } from "./values/addonEntries";
+import { addressRanges } from "./values/addressRanges";
 import { ciliumChart } from "./values/ciliumChart";
 import { dnsServers, dnsStubDomains } from "./values/dns";
 import { haproxy } from "./values/haproxy";
@@ -36,6 +38,7 @@ import { isInS3, s3Login, s3Url } from "./values/s3";
 import { etcdSnapshots, snapshotsKey } from "./values/snapshots";
 import { extraEnvs, extraVolumes } from "./values/staticPods";
 import { sysctls } from "./values/sysctls";
+import { traefik } from "./values/traefik";
 import { bareVersion } from "./values/version";
 
 /** Config keys that apply on every platform. */
@@ -324,6 +327,33 @@ export const clusterKeys = {
     },
     /** Whether metrics-server is installed: `installed` or `none`. See [metrics](#metrics). */
     metricsServer: { type: "text", read: oneOf(["installed", "none"]), default: "installed" },
+    /** Ingress controller behind ports 80 and 443 of the load balancer: `traefik` or `none`. See [ingress](apps.md#ingress). */
+    ingress: { type: "text", read: oneOf(["traefik", "none"]), absent: "`none`", example: "traefik" },
+    /**
+     * Settings for `ingress: traefik`: `replicas`, `flags`, `image`, `address` and `maxConnections`. See
+     * [ingress](apps.md#ingress).
+     */
+    traefik: { type: "map", read: traefik, absent: "`{}`", example: "{flags: {accesslog: true}}" },
+    /** Installs the standard CRDs of Gateway API, and lets Traefik serve Gateways. See [Gateway API](apps.md#gateway-api). */
+    gatewayApi: { type: "boolean", read: trueOrFalse, absent: "`false`", example: "true" },
+    /** StorageClass for volumes on the nodes' own disks: `local-path` or `none`. See [volumes](apps.md#volumes). */
+    storage: { type: "text", read: oneOf(["local-path", "none"]), absent: "`none`", example: "local-path" },
+    /**
+     * Unused addresses, CIDRs or ranges in the nodes' network, which MetalLB gives to Services of type LoadBalancer. See
+     * [LoadBalancer Services](apps.md#loadbalancer-services).
+     */
+    loadBalancerAddresses: {
+        type: "list of text",
+        read: addressRanges,
+        absent: "`[]`",
+        example: "[172.30.0.200-172.30.0.220]",
+    },
+    /** Manifests to apply in order, each with `name` and one of `url`, `file` and `yaml`. See [charts and manifests](charts.md). */
+    manifests: { type: "list of maps", read: manifests, absent: "`[]`" },
+    /** Helm charts to install in order, each with `name` and either `url` or `file`. See [charts and manifests](charts.md). */
+    charts: { type: "list of maps", read: charts, absent: "`[]`" },
+    /** Secret values for `charts` and `manifests`, by the name of the entry. See [secrets](charts.md#secrets). */
+    addonSecrets: { type: "map of maps", read: addonSecrets, absent: "`{}`", secret: true },
     /**
      * Enables encryption of Secrets, an audit log, the `baseline` Pod Security Standard and CIS benchmark settings. See
      * [hardening](tasks/hardening.md).

@@ -59,7 +59,11 @@ function argumentType(name: string, { type }: Key): string {
         return "Record<string, KubeadmHost>";
     }
     const isText = /^(text|path|URL|TOML|IPv4.*|number or percentage)$/.test(type);
-    const others: Readonly<Record<string, string>> = { number: "number", boolean: "boolean" };
+    const others: Readonly<Record<string, string>> = {
+        number: "number",
+        boolean: "boolean",
+        "list of maps": "pulumi.Input<Record<string, any>>[]",
+    };
     const list = type.startsWith("list") ? "pulumi.Input<string>[]" : "Record<string, any>";
     return `pulumi.Input<${isText ? "string" : (others[type] ?? list)}>`;
 }

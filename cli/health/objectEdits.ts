@@ -43,12 +43,15 @@ const content = /^(spec|data|rules|subjects)\b/;
 const unmanaged = /^(spec\.template\.metadata\.annotations|spec\.trafficDistribution|data\.jws-kubeconfig)/;
 
 /** The fields that someone else has changed or added. */
-export function editsOf({ manager: own }: OwnedObject, { metadata: { managedFields = [] } }: LiveObject): Edit[] {
+export function editsOf(
+    { manager: own, allowsEdits }: OwnedObject,
+    { metadata: { managedFields = [] } }: LiveObject,
+): Edit[] {
     // kubeadm keeps the number of CoreDNS replicas.
     const isManaged = (name: string): boolean =>
         content.test(name) && !unmanaged.test(name) && !(own === "kubeadm" && name === "spec.replicas");
     return managedFields
-        .filter(({ manager }) => manager !== own && own !== "helm")
+        .filter(({ manager }) => manager !== own && allowsEdits !== true)
         .flatMap(({ manager, fieldsV1 = {} }) => leavesOf(fieldsV1).map((path) => ({ manager, path })))
         .filter(({ path }) => isManaged(fieldName(path)));
 }

@@ -4,6 +4,7 @@ import { componentType } from "../../components/kubeadmCluster/findInState";
 import type { Effect } from "../../config/effects";
 import { byFirstNode, byNumber } from "./names";
 import { type ClusterSteps, newNodes } from "./nodes";
+import { isOptionalAddon, optionalAddonChanges } from "./optionalAddons";
 import { machineOf, nameOf, parentOf, type Preview, type Step, typeOf } from "./preview";
 import { unannouncedRemovals } from "./removals";
 import { reruns } from "./reruns";
@@ -51,6 +52,10 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
         ]),
         ...(affectsAllMachines(announced) ? [] : uploadChanges(preview.steps)),
         ...addonChanges(preview.steps),
+        ...optionalAddonChanges(preview.steps).map(({ what, noticed }) => ({
+            ...happening([wholeCluster], what),
+            noticed,
+        })),
         ...awsChanges(preview.steps).map(resourceHappening),
         ...[...removals, ...unannouncedRemovals(preview, removals)].map(happeningOf),
     ];
@@ -149,6 +154,7 @@ const addonsNoticed: Readonly<Record<string, string>> = {
 function addonChanges(steps: readonly Step[]): Happening[] {
     return steps
         .filter(({ urn, op }) => typeOf(urn) === "kubeadm:index:Addon" && ["create", "update"].includes(op))
+        .filter(({ urn }) => !isOptionalAddon(urn))
         .map(({ urn, oldState, newState }) => {
             const [before = "", after = ""] = [oldState, newState].map((state) => state?.inputs?.["manifest"]);
             const change = after === "" ? "is removed" : before === "" ? "is new" : "changes, and its pods restart";

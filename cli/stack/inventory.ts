@@ -1,5 +1,7 @@
 import { parseAllDocuments } from "yaml";
 import { metricsApi } from "../../components/addons/metricsServerManifest";
+import type { Located } from "../../components/addons/releases/apiResources";
+import { fieldManager } from "../../components/addons/releases/release";
 import { type Pool, poolOfName } from "../../config/pools";
 import type { Cluster, ExportedResource } from "./cluster";
 import { kubeadmObjects, type Manifest, objectOf, type OwnedObject, stubOf } from "./ownedObjects";
@@ -49,9 +51,12 @@ export function inventoryOf(cluster: Cluster, resources: readonly ExportedResour
         ...kubeadmObjects(`${firstControlPlane}-settle`, facts.settings?.kubeProxyMode !== "none"),
         objectOf(stubOf("ConfigMap", "pulumi-kubeadm"), "declare"),
         ...(hasNodeDns ? [objectOf(stubOf("DaemonSet", "node-dns"), "dns")] : []),
-        ...[...byName("kubeadm:index:Addon")].flatMap(([name, { inputs }]) =>
-            addonObjects(name.slice(prefix.length), inputs?.["manifest"]),
-        ),
+        ...[...byName("kubeadm:index:Addon")].flatMap(([name, { inputs }]) => {
+            const [addon, install] = [name.slice(prefix.length), commands.get(`${name}-install`)];
+            return addon.startsWith("addon-") || install?.type === "command:local:Command"
+                ? releaseObjects(`${addon}-install`, install?.outputs, inputs?.["builtIn"] === true)
+                : addonObjects(addon, inputs?.["manifest"]);
+        }),
     ];
     return {
         objects: objects.filter(({ step }) => urnOf(step) !== undefined),
@@ -62,6 +67,21 @@ export function inventoryOf(cluster: Cluster, resources: readonly ExportedResour
     };
 }
 
+/** The objects that a release's step has listed. Jobs and pods may finish and be deleted. */
+function releaseObjects(step: string, outputs: object | undefined, isBuiltIn: boolean): OwnedObject[] {
+    const { stdout } = (outputs ?? {}) as { stdout?: unknown };
+    const listed = typeof stdout === "string" && stdout.startsWith("[") ? (JSON.parse(stdout) as Located[]) : [];
+    return listed
+        .filter(({ object }) => !["Job", "Pod"].includes(object.kind))
+        .map(({ object, path }) => ({
+            ...objectOf(object as Manifest, step),
+            path,
+            manager: fieldManager,
+            // MetalLB writes its certificate into a Secret and a CRD.
+            allowsEdits: !isBuiltIn || ["Secret", "CustomResourceDefinition"].includes(object.kind),
+        }));
+}
+
 function addonObjects(addon: string, manifest: unknown): OwnedObject[] {
     const objectsIn = (text: string, step: string): OwnedObject[] =>
         parseAllDocuments(text).map((document) => objectOf(document.toJS() as Manifest, `${addon}-${step}`));
@@ -70,7 +90,7 @@ function addonObjects(addon: string, manifest: unknown): OwnedObject[] {
     }
     switch (addon) {
         case "cilium":
-            return [{ ...objectOf(stubOf("DaemonSet", "cilium"), "cilium-install"), manager: "helm" }];
+            return [{ ...objectOf(stubOf("DaemonSet", "cilium"), "cilium-install"), allowsEdits: true }];
         case "metrics-server":
             return [...objectsIn(manifest, "start"), ...objectsIn(metricsApi, "serve")];
         default:

@@ -1,7 +1,11 @@
+import { apiPath } from "../../components/addons/releases/apiResources";
+import { titleOf } from "../../components/addons/releases/objects";
+import type { fieldManager } from "../../components/addons/releases/release";
+
 export interface Manifest {
     readonly apiVersion: string;
     readonly kind: string;
-    readonly metadata: { readonly name: string; readonly namespace?: string };
+    readonly metadata: { readonly name: string; readonly namespace?: string | undefined };
     readonly data?: Readonly<Record<string, string>>;
     readonly spec?: { readonly replicas?: number };
 }
@@ -13,21 +17,19 @@ export interface OwnedObject {
     readonly path: string;
     readonly step: string;
     /** The field manager under which the step writes. */
-    readonly manager: "pulumi-kubeadm" | "kubeadm" | "helm";
+    readonly manager: "pulumi-kubeadm" | "kubeadm" | typeof fieldManager;
+    /** Whether others may change the object, so that only its existence is checked. */
+    readonly allowsEdits?: boolean;
     /** The fields that the object must have. Their values are not compared. */
     readonly manifest: Manifest;
 }
 
 export function objectOf(manifest: Manifest, step: string): OwnedObject {
-    const { namespace, name } = manifest.metadata;
-    const title = `${manifest.kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`;
-    return { title, path: pathOf(manifest), step, manager: "pulumi-kubeadm", manifest };
+    return { title: titleOf(manifest), path: pathOf(manifest), step, manager: "pulumi-kubeadm", manifest };
 }
 
-export function pathOf({ apiVersion, kind, metadata: { namespace, name } }: Manifest): string {
-    const plural = `${kind.toLowerCase()}${kind.endsWith("s") ? "es" : "s"}`;
-    const scope = namespace === undefined ? "" : `/namespaces/${namespace}`;
-    return `/${apiVersion === "v1" ? "api" : "apis"}/${apiVersion}${scope}/${plural}/${name}`;
+export function pathOf(manifest: Manifest): string {
+    return apiPath(manifest, `${manifest.kind.toLowerCase()}${manifest.kind.endsWith("s") ? "es" : "s"}`);
 }
 
 /** A manifest that only identifies an object, for those that a script or kubeadm renders. */

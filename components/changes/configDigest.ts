@@ -19,17 +19,19 @@ const ignored: readonly string[] = [
 /**
  * A hash of the configuration, used to detect changes. It is an HMAC because the configuration contains passwords.
  * Default values are left out, so that adding a config key in a new release does not change the hash.
+ * `releases` add the content of the files that `charts` and `manifests` name.
  */
 export function configDigest(
     config: ClusterConfig,
     { generations, restore }: Pick<ClusterFacts, "generations" | "restore">,
     secret: string,
+    releases: readonly object[] = [],
 ): string {
     const unset = new Map<string, unknown>(Object.entries(defaults));
     const given = Object.entries(config).filter(
         ([key, value]) => !ignored.includes(key) && !isDeepStrictEqual(value, unset.get(key)),
     );
-    const text = JSON.stringify([Object.fromEntries(given), generations, restore.origin], sortKeys);
+    const text = JSON.stringify([Object.fromEntries(given), generations, restore.origin, ...releases], sortKeys);
     return createHmac("sha256", secret).update(text).digest("hex").slice(0, 16);
 }
 

@@ -54,16 +54,17 @@ export function splitConfirmations(
     return { used: listed.filter(isUsed), valid: listed.filter((name, index) => !isUsed(name, index)) };
 }
 
-/** Returns an error message for each deletion that is not confirmed. */
+/** Returns an error message for each deletion that is not confirmed. `key` is what requires the confirmation. */
 export function unconfirmed(
     deletions: readonly Deletion[],
     { used, valid }: ReturnType<typeof splitConfirmations>,
+    key = "deletionProtection",
 ): string[] {
     return deletions
         .filter(({ name }) => !valid.includes(name))
         .map(
             ({ name, description }) =>
-                `deletionProtection: ${description}; if this is intended, add ${name} to confirmDeletion` +
+                `${key}: ${description}; if this is intended, add ${name} to confirmDeletion` +
                 (used.includes(name) ? " once more, because an earlier update has used up the existing entry" : ""),
         );
 }

@@ -28,6 +28,7 @@ import { checkUpgrade } from "./upgradeCheck";
 /** The inputs for checking a `pulumi up` of an existing cluster. */
 export interface Update {
     readonly config: ClusterConfig;
+    readonly releases?: readonly object[];
     readonly before: ClusterFacts;
     readonly after: ClusterFacts;
     readonly state: SavedState;
@@ -61,7 +62,7 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
     // Treat turning `deletionProtection` on as a change, so that older copies of the Pulumi state become invalid.
     // Turning it off is not treated as one, because that must work even if the cluster is unreachable.
     const isChanged =
-        configDigest(config, after, state.encryptionSeed) !== state.digest ||
+        configDigest(config, after, state.encryptionSeed, update.releases) !== state.digest ||
         (config.deletionProtection && before.deletionProtection !== true);
     const live = isChanged || changeEffects(before, after).length > 0 ? await inspect(update, opts) : undefined;
     throwAll("this change", live === undefined ? [] : ownershipProblems({ ...state, keys }, live));
@@ -74,6 +75,9 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
     // Check the previous setting too, so that one `pulumi up` cannot both turn the protection off and delete nodes.
     const isProtected = config.deletionProtection || before.deletionProtection === true;
     throwAll("this change", isProtected ? unconfirmed(deletions, confirmations) : []);
+    if (config.storage === "local-path" && live?.api === "live" && !isRestored(before, after)) {
+        throwAll("this change", unconfirmed(found, confirmations, "storage"));
+    }
     for (const line of live === undefined ? [] : warnings(live, found)) {
         await advise(line, opts.parent);
     }

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { ingressNodes, traefikOf } from "../../config/addons";
 import { poolsOf } from "../../config/pools";
 import { customNames } from "../../config/rules/customNames";
 import { LoadBalancer } from "../loadBalancer/loadBalancer";
@@ -16,6 +17,7 @@ import { admissionsOf, certificatesEnd, type NodeFacts, nodeFacts, sshCommands }
 import { encryptSecrets } from "./encryptSecrets";
 import { initialize } from "./initialize";
 import { joinAll } from "./joinAll";
+import { optionalAddons } from "./optionalAddons";
 import { removalMarker } from "./restore";
 import { uploadSnapshots } from "./uploadSnapshots";
 
@@ -94,6 +96,7 @@ export class Cluster extends pulumi.ComponentResource {
         });
 
         addons.afterNodes({ members, changes });
+        optionalAddons(phase, [...clusterSteps, ...members]);
         encryptSecrets(`${name}-secrets`, { controlPlanes, members }, context, this);
         platform.makeSelfJoining?.((pool) => userDataOf(pool, context), members);
 
@@ -119,7 +122,13 @@ export class Cluster extends pulumi.ComponentResource {
 
 function loadBalancers({ name, parent, config, platform, machines, context }: PhaseArgs): LoadBalancer[] {
     const { pki, httpProxy } = context;
+    const traefik = traefikOf(config);
+    const serving = new Set(ingressNodes(config));
     const shared = {
+        ingress: traefik && {
+            nodes: machines.filter((machine) => serving.has(machine.name)),
+            maxConnections: traefik.maxConnections,
+        },
         controlPlanes: machines.filter(({ role }) => role === "control-plane"),
         caCertificate: pki.ca("kubernetes").certPem,
         settings: config.haproxy,

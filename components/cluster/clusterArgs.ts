@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type * as random from "@pulumi/random";
 import type { ClusterConfig } from "../../config/clusterConfig";
+import type { UserRelease } from "../addons/releases/userReleases";
 import type { RestoreSource } from "../etcd/sendSnapshot";
 import type { Machine } from "../machine/machine";
 import type { Admission } from "../node/admission";
@@ -27,6 +28,10 @@ export interface ClusterArgs extends RestoreSource {
     readonly keys?: Fingerprints;
     /** The start time of this `pulumi up`, in ISO 8601. */
     readonly now: string;
+    /** The entries of `manifests` and `charts`. @default none */
+    readonly userReleases?: readonly UserRelease[];
+    /** The names of the resources in the Pulumi state. @default none */
+    readonly existingResources?: ReadonlySet<string>;
     /** The prefix of the Pulumi resource names of addons and machines. @default "" */
     readonly prefix?: string;
 }

@@ -7,6 +7,7 @@ import { pendingIdentity } from "../platforms/hosts/identity";
 import { parseConfig, withRunningVersion } from "../../config";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { argumentKeys } from "../../config/keys";
+import { knownAddonArgs } from "./addonArgs";
 import { isMap } from "./values";
 
 type Args = Readonly<Record<string, unknown>>;
@@ -34,6 +35,7 @@ export function configOf(name: string, args: Args, before?: ClusterFacts): Clust
         platform: "hosts",
         clusterName: name,
         ...known,
+        ...knownAddonArgs(subject, args),
         ...(pulumi.containsUnknowns(args["nodes"]) ? { nodes: knownNodeSettings(args["nodes"], hosts, before) } : {}),
         ...(isMap(args["kubeletExtraArgs"]) ? { kubeletExtraArgs: knownFields(args["kubeletExtraArgs"]) } : {}),
         ...(pulumi.isUnknown(args["hostsKey"]) ? { hostsKey: placeholderKey } : {}),

@@ -12,7 +12,8 @@ import type { ClusterConfig } from "../../config/clusterConfig";
 import { clusterKeys } from "../../config/keys";
 import type { Json } from "../../config/values/readers";
 import { makeCluster } from "./makeCluster";
-import type { KubeadmClusterArgs, KubeadmHost } from "./args";
+import type { KubeadmApps, KubeadmClusterArgs, KubeadmHost } from "./args";
+import { refuseSecretAddons } from "./addonArgs";
 import { configOf } from "./configOf";
 import { secretDependingOnlyOn } from "./dependents";
 import { componentType, findInState } from "./findInState";
@@ -40,6 +41,7 @@ interface ClusterData extends Pick<
     "kubeconfig" | "controlPlaneEndpoint" | "caCertificate" | "caCertHash" | "nodes" | "certificatesEnd"
 > {
     readonly etcdSnapshotsKey: pulumi.Output<string>;
+    readonly apps: pulumi.Output<KubeadmApps>;
     /** A description of the cluster as deployed. The next `pulumi up` uses it to detect config changes. */
     readonly facts: pulumi.Output<unknown>;
 }
@@ -58,6 +60,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     readonly certificatesEnd: pulumi.Output<Record<string, string>>;
     /** The key that decrypts etcd snapshots in S3; empty if uploads were never enabled. Secret. */
     readonly etcdSnapshotsKey: pulumi.Output<string>;
+    /** The address and class names for applications. */
+    readonly apps: pulumi.Output<KubeadmApps>;
 
     constructor(
         private readonly name: string,
@@ -77,6 +81,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         this.caCertHash = outputOf("caCertHash");
         this.nodes = outputOf("nodes");
         this.certificatesEnd = outputOf("certificatesEnd");
+        this.apps = outputOf("apps");
         this.etcdSnapshotsKey = outputOf("etcdSnapshotsKey");
     }
 
@@ -88,9 +93,10 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         const all = await resourcesOfStack();
         const args = await resolveOutputs(this.args).then((value) => (isMap(value) ? value : {}));
         const { last, resources } = findInState(all, urn, args["hosts"]);
+        await refuseSecretAddons(this.name, this.args);
         const config = configOf(this.name, args, parseFacts(last.facts));
         const within = { parent: this, prefix: `${this.name}-` };
-        const { cluster, anchor, isKnown, facts, nodes, access, keyOutput } = await makeCluster({
+        const { cluster, anchor, isKnown, facts, nodes, access, keyOutput, appsOutput } = await makeCluster({
             config,
             last,
             resources,
@@ -113,8 +119,14 @@ export class KubeadmCluster extends pulumi.ComponentResource {
             pulumi.all([cluster.kubeconfig, ready]).apply(([text]) => text),
         );
         const outputs = { kubeconfig, controlPlaneEndpoint, caCertificate, caCertHash, nodes, certificatesEnd, facts };
-        this.registerOutputs({ ...outputs, access, ...keyOutput, ...apiServerOutput(config, args) });
-        return { ...outputs, etcdSnapshotsKey: pulumi.output(""), ...keyOutput };
+        this.registerOutputs({ ...outputs, access, ...keyOutput, ...appsOutput, ...apiServerOutput(config, args) });
+        return {
+            ...outputs,
+            etcdSnapshotsKey: pulumi.output(""),
+            apps: pulumi.output({}),
+            ...keyOutput,
+            ...appsOutput,
+        };
     }
 
     /**

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { throwAll } from "../../base/problems";
+import { userReleases } from "../addons/releases/userReleases";
 import { advise, adviseOfMirrors, announceEffects } from "../changes/announce";
 import { changeEffects } from "../changes/changeEffects";
 import { facts, knownNodes, parseFacts } from "../changes/clusterFacts";
@@ -24,6 +25,7 @@ import type { MachineRecords, Platform } from "../platforms/platform";
 import { endpointForNodes } from "../platforms/platforms";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { configWarnings } from "../../config/warnings";
+import { appsOutput } from "./appsOutput";
 import { rerunWithoutDeleting } from "./dependents";
 import { checkMirrors } from "../mirror/check";
 
@@ -61,6 +63,7 @@ export interface MadeCluster {
      * a full `pulumi up` succeeds.
      */
     readonly facts: pulumi.Output<unknown>;
+    readonly appsOutput: ReturnType<typeof appsOutput>;
     readonly nodes: Cluster["nodes"];
     /** Everything that the CLI needs to connect. Undefined until a full `pulumi up` has completed. Secret. */
     readonly access: pulumi.Output<ClusterAccess | undefined>;
@@ -73,6 +76,7 @@ export interface MadeCluster {
 export async function makeCluster(request: ClusterRequest): Promise<MadeCluster> {
     const { config, last, resources, createPlatform, within } = request;
     const { prefix = "", ...opts } = within ?? {};
+    const releases = userReleases(config);
     const before = parseFacts(last.facts);
     const asked = asksForRestore(before?.restore ?? neverRestored, config.restoreFrom ?? "");
     const snapshot = asked ? await snapshotToRestore(config, last.etcdSnapshotsKey) : noSnapshot;
@@ -84,7 +88,10 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
     const { serial, keys, confirmed } =
         before === undefined
             ? firstApproval
-            : await approve({ config, before, after, last, state: savedState(resources, before, prefix) }, opts);
+            : await approve(
+                  { config, releases, before, after, last, state: savedState(resources, before, prefix) },
+                  opts,
+              );
     await announceEffects(before === undefined ? [] : changeEffects(before, after), within?.parent);
     await Promise.all(configWarnings(config).map((warning) => advise(warning, within?.parent)));
     await adviseOfMirrors(await checkMirrors(config), within?.parent);
@@ -113,6 +120,8 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
             now: new Date().toISOString(),
             origin,
             snapshot,
+            userReleases: releases,
+            existingResources,
             prefix,
         },
         { ...opts, transformations: [steps.transformation, warnings, ...migrations] },
@@ -122,7 +131,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
         `${config.clusterName}-state`,
         {
             serial,
-            digest: pulumi.unsecret(encryptionSeed.apply((seed) => configDigest(config, after, seed))),
+            digest: pulumi.unsecret(encryptionSeed.apply((seed) => configDigest(config, after, seed, releases))),
             format: after.schema,
             keys: fingerprints,
             deletionProtection: config.deletionProtection,
@@ -139,6 +148,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
         cluster,
         platform,
         keyOutput: key === undefined ? {} : { etcdSnapshotsKey: pulumi.secret(key) },
+        appsOutput: appsOutput(config, platform),
         anchor: record.anchor,
         isKnown: before !== undefined,
         access: clusterAccess({

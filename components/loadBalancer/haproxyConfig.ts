@@ -1,5 +1,6 @@
 import type { HaproxySettings } from "../../config/values/haproxy";
-import { apiServerPort, haproxyHealthPath, haproxyStatisticsPort } from "../../base/ports";
+import { apiServerPort, haproxyHealthPath, haproxyMaxConnections, haproxyStatisticsPort } from "../../base/ports";
+import { type IngressBackends, ingressSections } from "./ingressSections";
 
 /** A control plane that the load balancer sends connections to. */
 export interface Backend {
@@ -16,15 +17,16 @@ export interface HaproxyConfigArgs {
      * on it.
      */
     readonly hasHealthEndpoint: boolean;
+    readonly ingress?: IngressBackends | undefined;
 }
 
 /** Where HAProxy looks for the cluster's CA certificate. */
 export const haproxyCaFile = "/etc/haproxy/kubernetes-ca.crt";
 
-// The default lines of the `global` section. `maxconn` is chosen to fit within a limit of 20000 open files.
+// The default lines of the `global` section.
 const globalLines = [
     "log stdout format raw local0 info",
-    "maxconn 8000",
+    `maxconn ${haproxyMaxConnections}`,
     "user haproxy",
     "group haproxy",
     "chroot /var/lib/haproxy",
@@ -91,7 +93,7 @@ listen statistics
     stats enable
     stats uri /
     stats refresh 5s
-${sections === "" ? "" : `\n${sections.trimEnd()}\n`}`;
+${args.ingress === undefined ? "" : ingressSections(args.ingress)}${sections === "" ? "" : `\n${sections.trimEnd()}\n`}`;
 }
 
 /** Formats lines for appending to a section of haproxy.cfg. */

@@ -16,11 +16,13 @@ export interface LoadBalancerArgs {
     /** Extra lines for haproxy.cfg. */
     readonly settings: HaproxySettings;
     readonly hasHealthEndpoint: boolean;
+    /** Undefined if ingress is off. */
+    readonly ingress?: { readonly nodes: readonly Machine[]; readonly maxConnections: number } | undefined;
     /** The proxy for installing packages. */
     readonly httpProxy?: HttpProxy | undefined;
 }
 
-/** HAProxy in TCP mode in front of the API servers. */
+/** HAProxy in TCP mode in front of the API servers and the ingress controller. */
 export class LoadBalancer extends pulumi.ComponentResource {
     constructor(name: string, args: LoadBalancerArgs, opts?: pulumi.ComponentResourceOptions) {
         const config = haproxyConfigOf(args);
@@ -48,9 +50,17 @@ export class LoadBalancer extends pulumi.ComponentResource {
     }
 }
 
-function haproxyConfigOf({ controlPlanes, settings, hasHealthEndpoint }: LoadBalancerArgs): pulumi.Output<string> {
-    const backends = controlPlanes.map((machine) => ({ name: nodeNameOf(machine), address: machine.address }));
+function haproxyConfigOf({
+    controlPlanes,
+    ingress,
+    settings,
+    hasHealthEndpoint,
+}: LoadBalancerArgs): pulumi.Output<string> {
+    const backendsOf = (machines: readonly Machine[]): pulumi.Output<readonly Backend[]> =>
+        pulumi.output(machines.map((machine) => ({ name: nodeNameOf(machine), address: machine.address })));
     return pulumi
-        .output(backends)
-        .apply((resolved: readonly Backend[]) => haproxyConfig({ backends: resolved, settings, hasHealthEndpoint }));
+        .all([backendsOf(controlPlanes), backendsOf(ingress?.nodes ?? [])])
+        .apply(([backends, nodes]) =>
+            haproxyConfig({ backends, settings, hasHealthEndpoint, ingress: ingress && { ...ingress, nodes } }),
+        );
 }

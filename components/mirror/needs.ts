@@ -10,6 +10,7 @@ import {
     nodeImages,
 } from "../../base/software";
 import { platforms } from "../platforms/platforms";
+import { addonDownloads, addonImages } from "../../config/addons";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { defaultRegistry } from "../../config/rules/registryMirrors";
 
@@ -39,7 +40,7 @@ export function usesFolder(config: ClusterConfig): boolean {
 export function neededFiles(config: ClusterConfig, architectures: readonly Architecture[]): NeededFile[] {
     const ofPlatform = platforms[config.platform].software?.(config).downloads ?? [];
     const ofCilium = config.cni === "cilium" ? ciliumDownloads(config.ciliumChart) : [];
-    return [...downloadLines(config.kubernetesVersion), ...ofPlatform, ...ofCilium]
+    return [...downloadLines(config.kubernetesVersion), ...ofPlatform, ...ofCilium, ...addonDownloads(config)]
         .map((line) => line.split(" "))
         .filter(([, architecture]) => architectures.some((each) => each === architecture))
         .filter(([, , path], index, all) => all.findIndex(([, , other]) => other === path) === index)
@@ -65,7 +66,7 @@ export function architecturesOf(config: ClusterConfig, paths: readonly string[])
     return found.length === 0 ? ["amd64"] : found;
 }
 
-/** The images that a cluster pulls, except those named by the user's patches or by the Cilium chart. */
+/** The images that a cluster pulls, except those that only a patch, a chart or a manifest names. */
 export function neededImages(config: ClusterConfig): NeededImage[] {
     const ofKubeadm = nodeImages(config.kubernetesVersion, "control-plane");
     const names = [
@@ -76,6 +77,7 @@ export function neededImages(config: ClusterConfig): NeededImage[] {
         ...(config.cni === "flannel" && config.networkPolicies === "enforced" ? [networkPoliciesImage] : []),
         ...(config.metricsServer === "installed" ? [metricsServerImage] : []),
         ...(platforms[config.platform].software?.(config).images ?? []),
+        ...addonImages(config),
     ];
     return names.map((name) => {
         const pulledAs = ofKubeadm.includes(name) ? inRepository(name, config.imageRepository) : name;

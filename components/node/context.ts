@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import { addonImages } from "../../config/addons";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import type { RegistryCas } from "../../config/values/registryCas";
 import type { RegistryLogins } from "../../config/values/registryLogins";
@@ -45,6 +46,8 @@ export interface NodeContext extends Downloads {
     /** Version of the newest encryption key for Secrets; 0 without encryption. */
     readonly encryptionKeyVersion: number;
     readonly cni: string;
+    /** The images of the optional addons. */
+    readonly addonImages: readonly string[];
     readonly allowCgroupV1: boolean;
     /** Kernel parameters by name. */
     readonly sysctls: Sysctls;
@@ -161,6 +164,7 @@ export function joiningContext(
         controlPlaneFiles: config.controlPlaneFiles,
         encryptionKeyVersion: config.encryptionKeyVersion ?? 0,
         cni: config.cni,
+        addonImages: addonImages(config),
         allowCgroupV1: config.allowCgroupV1,
         sysctls: config.sysctls ?? {},
         containerd: config.containerd,

@@ -192,7 +192,7 @@ function imagesOf({ role, context }: Pick<JoiningArgs, "role" | "context">): str
     const { kubernetesVersion, imageRepository } = context.clusterConfiguration;
     const images = imageRepository === undefined ? nodeImages(kubernetesVersion, role) : [];
     const network = context.cni === "flannel" ? [...flannelImages, networkPoliciesImage] : [];
-    return [...images, ...network, metricsServerImage];
+    return [...images, ...network, metricsServerImage, ...context.addonImages];
 }
 
 function versions({ clusterConfiguration }: NodeContext): Values {

@@ -9,6 +9,8 @@ export interface KeepalivedConfigArgs {
     readonly peers: readonly string[];
     /** Local health check URL, which succeeds while this machine can serve the API. */
     readonly health: string;
+    /** Whether the address also serves applications, which need only HAProxy. @default false */
+    readonly hasIngress?: boolean;
     /** VRRP password of eight letters and digits, the most that the protocol allows. */
     readonly password: string;
 }
@@ -18,10 +20,28 @@ export interface KeepalivedConfigArgs {
  * only from an unhealthy machine to a healthy one. If none is healthy, one still holds the IP, so that connections fail
  * fast.
  */
-export function keepalivedConfig({ virtualAddress, address, peers, health, password }: KeepalivedConfigArgs): string {
+export function keepalivedConfig({
+    virtualAddress,
+    address,
+    peers,
+    health,
+    password,
+    hasIngress,
+}: KeepalivedConfigArgs): string {
     // Without peers, list the virtual IP as a dummy peer. An empty list would switch keepalived to multicast, which
     // briefly drops the virtual IP.
     const others = peers.length === 0 ? [virtualAddress] : peers;
+    // Without --fail, any answer counts. So a running HAProxy gets the address even while all API servers are down.
+    const runs = `
+vrrp_script runs {
+    script "/usr/bin/curl --noproxy * --silent --max-time 1 --output /dev/null ${health}"
+    interval 1
+    timeout 2
+    fall 2
+    rise 1
+    weight 50
+}
+`;
     // The timers below tolerate one slow health check: the next check completes before a peer would take over the
     // virtual IP.
     return `global_defs {
@@ -37,7 +57,7 @@ vrrp_script serves {
     rise 1
     weight 100
 }
-
+${hasIngress ? runs : ""}
 vrrp_instance kubernetes {
     state BACKUP
     interface $interface
@@ -58,7 +78,7 @@ ${others.map((peer) => `        ${peer}`).join("\n")}
         ${virtualAddress}
     }
     track_script {
-        serves
+        serves${hasIngress ? "\n        runs" : ""}
     }
 }`;
 }

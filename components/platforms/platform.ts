@@ -14,6 +14,16 @@ export interface Endpoint {
     readonly certSAN?: string;
 }
 
+/** The load balancer in front of the ingress controller. */
+export interface IngressEndpoint {
+    /** The IP address or DNS name that serves ports 80 and 443. */
+    readonly address: string;
+    /** The base URLs for the operator's computer. @default those of `address` */
+    readonly urls?: { readonly http: string; readonly https: string };
+    /** The addresses or CIDRs from which PROXY protocol headers are trusted. */
+    readonly proxies: readonly string[];
+}
+
 /** A kubelet image credential provider plugin. */
 export interface CredentialProvider {
     /** Name of the plugin's binary, as used in `downloads` and `config`. */
@@ -80,6 +90,8 @@ export interface Platform {
      */
     readonly whenBalancing?: (balancers: readonly pulumi.Resource[]) => void;
     readonly endpoint: pulumi.Output<Endpoint>;
+    /** Undefined if ingress is off, or if the user provides the load balancer. */
+    readonly ingress?: pulumi.Output<IngressEndpoint> | undefined;
     /** Resources that must exist before a machine can reach the endpoint. */
     readonly wayToEndpoint: readonly pulumi.Resource[];
     /** The keepalived resources that nodes must wait for before they use the virtual IP, if any. */

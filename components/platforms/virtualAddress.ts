@@ -16,6 +16,8 @@ export interface VirtualAddressArgs {
     readonly address: string;
     /** The load balancers or control planes. One of them holds the address at a time. */
     readonly machines: readonly Machine[];
+    /** Whether the address also serves applications. @default false */
+    readonly hasIngress?: boolean;
     /** Proxy for installing packages. */
     readonly httpProxy?: HttpProxy | undefined;
 }
@@ -61,7 +63,7 @@ export class VirtualAddress extends pulumi.ComponentResource {
 /** Renders keepalived.conf for one of the machines. */
 function configOf(
     machine: Machine,
-    { address: virtualAddress, machines }: VirtualAddressArgs,
+    { address: virtualAddress, machines, hasIngress = false }: VirtualAddressArgs,
     secret: pulumi.Input<string> = "",
 ): pulumi.Output<string> {
     const others = machines.filter((each) => each !== machine).map(({ address }) => address);
@@ -71,5 +73,7 @@ function configOf(
             : `https://127.0.0.1:${apiServerPort}/readyz`;
     return pulumi
         .all([machine.address, pulumi.all(others), secret])
-        .apply(([address, peers, password]) => keepalivedConfig({ virtualAddress, address, peers, health, password }));
+        .apply(([address, peers, password]) =>
+            keepalivedConfig({ virtualAddress, address, peers, health, password, hasIngress }),
+        );
 }

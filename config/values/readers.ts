@@ -227,6 +227,12 @@ export function readItem<T>(key: string, item: Json, read: Reader<T>): T {
     }
 }
 
+/** Parses a field of a map; undefined if it is not set. */
+export function optionalField<T>(map: Readonly<Record<string, Json>>, key: string, read: Reader<T>): T | undefined {
+    const item = map[key];
+    return item === undefined ? undefined : readItem(key, item, read);
+}
+
 /** The message of a caught exception, which need not be an Error. */
 export function messageOf(error: unknown): string {
     return error instanceof Error ? error.message : String(error);

@@ -34,6 +34,7 @@ export const anyVpc = {
     "aws:ec2/getSubnet:getSubnet": ({ id }: Record<string, unknown>) => ({
         id,
         vpcId: "vpc-1a",
+        cidrBlock: `10.9.${parseInt(String(id).slice(-2), 16)}.0/24`,
         availabilityZone: `eu-central-1${String(id).slice(-1)}`,
     }),
 };

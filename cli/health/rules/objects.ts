@@ -1,4 +1,6 @@
 import { metricsService } from "../../../components/addons/metricsServerManifest";
+import { podCounts, workloadKinds } from "../../../components/addons/releases/readiness";
+import { fieldManager } from "../../../components/addons/releases/release";
 import { ignoreAnnotation } from "../../../components/changes/risks";
 import type { Inventory } from "../../stack/inventory";
 import { type OwnedObject, pathOf, stubOf } from "../../stack/ownedObjects";
@@ -40,6 +42,7 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
         ...inventory.objects
             .filter((object) => isExpected(object, live))
             .flatMap((object) => objectFindings(object, live.get(object.path))),
+        ...inventory.objects.flatMap((object) => unavailableWorkload(object, live.get(object.path))),
         ...stoppedDns(live),
     ];
 };
@@ -67,7 +70,9 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
     const edits = editsOf(object, live).map((edit) => ({ ...edit, name: fieldName(edit.path) }));
     const outermost = edits.filter(({ name }) => !edits.some((other) => name.startsWith(`${other.name}.`)));
     // Scaling to 0 leaves the field without a manager.
-    const isStopped = object.manifest.spec?.replicas !== undefined && live.spec?.replicas === 0;
+    const hasReplicas =
+        object.manifest.spec?.replicas !== undefined || (manager === fieldManager && !object.allowsEdits);
+    const isStopped = hasReplicas && live.spec?.replicas === 0;
     const changes = [
         ...new Set(outermost.map((edit) => `${edit.name} by ${edit.manager}`)),
         ...(isStopped ? ["spec.replicas set to 0"] : []),
@@ -86,6 +91,18 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
     }
     const advice = "an update may overwrite the edit too, so to keep it, put it into the configuration";
     return [{ ...drift, what, ...repairedBy(fixes, advice) }];
+}
+
+/** A workload of a chart or manifest that lacks pods. While some pods serve, this is only a note. */
+function unavailableWorkload({ title, manager, manifest }: OwnedObject, live: LiveObject | undefined): Finding[] {
+    if (live === undefined || manager !== fieldManager || !workloadKinds.includes(manifest.kind)) {
+        return [];
+    }
+    const { desired, available } = podCounts(live);
+    const what = `${title} has ${available} of ${desired} pods available`;
+    const repair = `npm run kubectl -- describe pods --namespace ${manifest.metadata.namespace ?? ""}`;
+    const severity = available === 0 ? "wrong" : "note";
+    return available < desired ? [{ severity, section: "cluster", subject: "cluster", what, repair }] : [];
 }
 
 function stoppedDns(live: Objects): Finding[] {

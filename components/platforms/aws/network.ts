@@ -21,7 +21,11 @@ export class AwsNetwork extends pulumi.ComponentResource {
     readonly vpcId: pulumi.Output<string>;
     private readonly byZone: ReadonlyMap<string, Subnets>;
 
-    constructor(name: string, args: AwsNetworkArgs, opts: pulumi.ComponentResourceOptions) {
+    constructor(
+        name: string,
+        private readonly args: AwsNetworkArgs,
+        opts: pulumi.ComponentResourceOptions,
+    ) {
         super("kubeadm:platforms:AwsNetwork", name, { zones: args.zones }, opts);
         const { vpc, zones } = args;
         if ("id" in vpc) {
@@ -43,6 +47,14 @@ export class AwsNetwork extends pulumi.ComponentResource {
     /** The id of a zone's public subnet. */
     publicSubnet(zone: string): pulumi.Output<string> {
         return this.subnets(zone).public;
+    }
+
+    /** The CIDRs of all private or all public subnets. */
+    subnetCidrs(side: "private" | "public"): pulumi.Output<string>[] {
+        const { vpc, zones } = this.args;
+        return "id" in vpc
+            ? vpc[`${side}Subnets`].map((id) => ec2.getSubnetOutput({ id }, { parent: this }).cidrBlock)
+            : planSubnets(vpc.cidr, zones).map((plan) => pulumi.output(plan[`${side}Cidr`]));
     }
 
     private subnets(zone: string): Subnets {

@@ -4,6 +4,7 @@ import * as iam from "@pulumi/aws/iam";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 import { messageOf } from "../../../config/values/readers";
 import { autoscalingPools } from "../../../config/pools";
+import { ingressSpec } from "./ingressPlan";
 import { nodeSpecs } from "./plan";
 import { roleUploadFolder } from "./snapshots";
 
@@ -40,6 +41,7 @@ export function permissionsOf(config: ClusterConfig): Permissions[] {
     const ownVpc = "cidr" in config.awsVpc;
     const ownBastion = config.awsBastion === undefined;
     const hasPools = autoscalingPools(config).length > 0;
+    const ingress = ingressSpec(config);
     const hasPolicies = hasPools || config.awsAddons.length > 0 || roleUploadFolder(config) !== undefined;
     return [
         ec2(
@@ -59,11 +61,13 @@ export function permissionsOf(config: ClusterConfig): Permissions[] {
         ...(config.etcd === "external" ? [networkInterface] : []),
         ...(ownVpc ? network : []),
         ...(ownVpc || ownBastion ? [addresses] : []),
-        ...loadBalancers,
+        ...loadBalancer("machines-api"),
+        ...(ingress === undefined ? [] : loadBalancer(ingress.isPublic ? "machines-apps-public" : "machines-apps")),
         ...names,
         ...roles,
         ...(hasPolicies ? [rolePolicies] : []),
         ...(hasPools ? pools : []),
+        ...(ingress !== undefined && ingress.pools.length > 0 ? [poolAttachments] : []),
     ];
 }
 
@@ -98,27 +102,29 @@ const addresses = ec2(
     "AllocateAddress AssociateAddress DisassociateAddress ReleaseAddress CreateTags",
 );
 
-const balancer = "net/machines-api-0123456/0123456789abcdef";
-const loadBalancers = [
-    need(
-        "lb",
-        "loadBalancer",
-        `elasticloadbalancing:REGION:ACCOUNT:loadbalancer/${balancer}`,
-        "CreateLoadBalancer ModifyLoadBalancerAttributes AddTags CreateListener DeleteLoadBalancer",
-    ),
-    need(
-        "lb",
-        "listener",
-        `elasticloadbalancing:REGION:ACCOUNT:listener/${balancer}/0123456789abcdef`,
-        "ModifyListenerAttributes DeleteListener",
-    ),
-    need(
-        "lb",
-        "targetGroup",
-        "elasticloadbalancing:REGION:ACCOUNT:targetgroup/machines-api-0123456/0123456789abcdef",
-        "CreateTargetGroup ModifyTargetGroupAttributes RegisterTargets DeregisterTargets DeleteTargetGroup",
-    ),
-];
+function loadBalancer(name: string): Permissions[] {
+    const balancer = `net/${name}-0123456/0123456789abcdef`;
+    return [
+        need(
+            "lb",
+            "loadBalancer",
+            `elasticloadbalancing:REGION:ACCOUNT:loadbalancer/${balancer}`,
+            "CreateLoadBalancer ModifyLoadBalancerAttributes AddTags CreateListener DeleteLoadBalancer",
+        ),
+        need(
+            "lb",
+            "listener",
+            `elasticloadbalancing:REGION:ACCOUNT:listener/${balancer}/0123456789abcdef`,
+            "ModifyListenerAttributes DeleteListener",
+        ),
+        need(
+            "lb",
+            "targetGroup",
+            `elasticloadbalancing:REGION:ACCOUNT:targetgroup/${name}-0123456/0123456789abcdef`,
+            "CreateTargetGroup ModifyTargetGroupAttributes RegisterTargets DeregisterTargets DeleteTargetGroup",
+        ),
+    ];
+}
 
 const names = [
     need(
@@ -141,6 +147,14 @@ const roles = [
 ];
 const rolePolicies = need("iam", "rolePolicy", role, "PutRolePolicy DeleteRolePolicy");
 
+const group =
+    "autoscaling:REGION:ACCOUNT:autoScalingGroup:01234567-89ab-cdef-0123-456789abcdef:autoScalingGroupName/worker-0123456";
+const poolAttachments = need(
+    "autoscaling",
+    "attachment",
+    group,
+    "AttachLoadBalancerTargetGroups DetachLoadBalancerTargetGroups",
+);
 const pools = [
     need(
         "ssm",
@@ -156,7 +170,7 @@ const pools = [
     need(
         "autoscaling",
         "group",
-        "autoscaling:REGION:ACCOUNT:autoScalingGroup:01234567-89ab-cdef-0123-456789abcdef:autoScalingGroupName/worker-0123456",
+        group,
         "CreateAutoScalingGroup UpdateAutoScalingGroup StartInstanceRefresh CancelInstanceRefresh SetInstanceProtection " +
             "DeleteAutoScalingGroup PutLifecycleHook DeleteLifecycleHook",
     ),
@@ -253,10 +267,14 @@ function fillPlaceholder(place: Readonly<Record<string, string>>, word: string):
 export function permissionProblems(seen: PermissionCheck): string[] {
     return "unknown" in seen
         ? []
-        : seen.refused.map(
-              ({ type, actions }) =>
-                  `${type}: ${seen.caller} is not allowed to call ${actions.join(", ")}; grant these permissions, or use other credentials`,
-          );
+        : [
+              ...new Set(
+                  seen.refused.map(
+                      ({ type, actions }) =>
+                          `${type}: ${seen.caller} is not allowed to call ${actions.join(", ")}; grant these permissions, or use other credentials`,
+                  ),
+              ),
+          ];
 }
 
 /** Describes the permissions that could not be checked; undefined if all were. */

@@ -10,6 +10,8 @@ import { AwsDns } from "./dns";
 import { existingBastion } from "./existingBastion";
 import { vpcWarnings } from "./existingVpc";
 import { AwsIam, type IamRole } from "./iam";
+import { AwsIngress } from "./ingress";
+import { type AwsIngressSpec, ingressSpec } from "./ingressPlan";
 import { AwsLoadBalancer } from "./loadBalancer";
 import { AwsMachine } from "./machines";
 import { AwsNetwork } from "./network";
@@ -19,7 +21,7 @@ import { simulatePermissions, permissionProblems, uncheckedPermissions } from ".
 import { awsProblems, lookUpAws } from "./preflight";
 import { capacityWarnings } from "./rules";
 import { AwsSecurityGroups } from "./securityGroups";
-import type { Group } from "./securityRules";
+import { type Group, ingressGroup } from "./securityRules";
 import { grantUploads } from "./snapshots";
 import { tagsOf } from "./tags";
 import type { CredentialProvider, Endpoint, MachineRecords, Platform } from "../platform";
@@ -53,6 +55,7 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
     readonly machines: readonly Machine[];
     readonly loadBalancers = [];
     readonly endpoint: pulumi.Output<Endpoint>;
+    readonly ingress: Platform["ingress"];
     readonly wayToEndpoint: readonly pulumi.Resource[];
     readonly admin: Machine;
     readonly loginKey: pulumi.Output<string>;
@@ -79,6 +82,7 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
         const parent = { parent: this };
         const tags = tagsOf(config.clusterName);
         const etcd = nodes.some(({ role }) => role === "etcd") ? "external" : "stacked";
+        const ingress = ingressSpec(config);
 
         this.network = new AwsNetwork(`${name}-network`, { vpc: config.awsVpc, zones, tags }, parent);
         const { vpcId } = this.network;
@@ -89,6 +93,7 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                 etcd,
                 cni: config.cni,
                 isPublic,
+                ingress,
                 ...(config.awsBastion === undefined ? {} : { bastion: config.awsBastion.from }),
                 allowedCidrs: config.awsAllowedCidrs,
                 tags,
@@ -165,6 +170,8 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
             ).machine;
         });
 
+        const ingressBalancer = ingress === undefined ? undefined : this.ingressBalancer(name, ingress, config);
+        this.ingress = ingressBalancer?.endpoint;
         this.makeSelfJoining = new AwsPools(
             `${name}-pools`,
             {
@@ -174,6 +181,7 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                 securityGroupId: this.securityGroups.id("worker"),
                 image: { name: config.awsImage, id: image },
                 policies: addons.nodePolicies,
+                ingress: ingressBalancer,
                 controlPlaneRole: this.iam.role("controlPlane"),
                 controlPlanes: this.machines.filter(({ role }) => role === "control-plane"),
             },
@@ -195,6 +203,22 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
         this.loginKey = pulumi.secret(login.privateKeyOpenssh);
         this.knownHosts = knownHosts([this.admin, ...this.machines]);
         this.registerOutputs();
+    }
+
+    private ingressBalancer(name: string, spec: AwsIngressSpec, config: ClusterConfig): AwsIngress {
+        return new AwsIngress(
+            // The names differ so that a switch creates new target groups: each can belong to only one load balancer.
+            spec.isPublic ? `${name}-apps-public` : `${name}-apps`,
+            {
+                spec,
+                network: this.network,
+                zones: config.awsZones,
+                securityGroupId: this.securityGroups.id(ingressGroup(spec)),
+                machines: this.machines,
+                tags: tagsOf(config.clusterName),
+            },
+            { parent: this },
+        );
     }
 
     private balancer(name: string, side: "internal" | "public", { config }: AwsPlatformArgs): AwsLoadBalancer {

@@ -4,6 +4,7 @@ import * as iam from "@pulumi/aws/iam";
 import * as ssm from "@pulumi/aws/ssm";
 import * as pulumi from "@pulumi/pulumi";
 import { parseTaint } from "../../../base/taint";
+import type { AwsIngress } from "./ingress";
 import { publishJoinTokens, type TokenPublisher } from "./joinToken";
 import { metadataOptions } from "./machines";
 import type { AwsPoolSpec } from "./plan";
@@ -25,6 +26,8 @@ export interface AwsPoolsArgs {
     /** Name of the control planes' IAM role. */
     readonly controlPlaneRole: pulumi.Input<string>;
     readonly controlPlanes: readonly TokenPublisher[];
+    /** Undefined if ingress is off. */
+    readonly ingress?: AwsIngress | undefined;
 }
 
 /** The IAM role and instance profile of autoscaling instances. */
@@ -60,7 +63,7 @@ export class AwsPools extends pulumi.ComponentResource {
      * until the other nodes (`members`) run that version.
      */
     readonly join: NonNullable<Platform["makeSelfJoining"]> = (userDataOf, members) => {
-        const { pools, tags, controlPlanes } = this.args;
+        const { pools, tags, controlPlanes, ingress } = this.args;
         const { identity } = this;
         const parameter = identity === undefined ? undefined : this.parameter;
         const granted = identity === undefined ? [] : [identity.profile];
@@ -72,7 +75,9 @@ export class AwsPools extends pulumi.ComponentResource {
                 const group = `${tags.clusterName}-${pool.name}`;
                 const userData = userDataOf({ ...pool, parameter: this.parameter, group, hook: hook.name });
                 const template = this.makeTemplate(pool, userData, identity);
-                this.makeHook(pool, this.makeGroup(pool, group, template, [...members]), identity);
+                const scalingGroup = this.makeGroup(pool, group, template, [...members]);
+                this.makeHook(pool, scalingGroup, identity);
+                ingress?.attach(pool.name, scalingGroup);
             }
         }
         this.registerOutputs();
@@ -130,6 +135,7 @@ export class AwsPools extends pulumi.ComponentResource {
                 maxSize: pool.max,
                 vpcZoneIdentifiers: [...subnetIds],
                 launchTemplate: { id: template.id, version: template.latestVersion.apply(String) },
+                // Not "ELB", which would terminate every instance that runs no Traefik pod.
                 healthCheckType: "EC2",
                 capacityRebalance: pool.isSpot,
                 defaultInstanceWarmup: warmupSeconds,

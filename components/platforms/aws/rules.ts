@@ -1,4 +1,5 @@
 import { systems } from "./images";
+import { ingressSpec } from "./ingressPlan";
 import { zoneLimit, zoneCapacity } from "./plan";
 import { parseSubnet } from "../../../base/subnet";
 import { awsBastionRules } from "./bastionRules";
@@ -18,9 +19,9 @@ export function kubeletAddons({ awsAddons }: ClusterConfig): string[] {
     return awsAddons.filter((addon) => addon !== "ebs-csi").sort();
 }
 
-/** Whether the cluster needs public subnets: for a bastion that it creates, or for a public endpoint. */
-export function needsPublicSubnets({ awsBastion, awsPublicEndpoint }: ClusterConfig): boolean {
-    return awsBastion === undefined || awsPublicEndpoint;
+/** Whether the cluster needs public subnets: for a bastion that it creates, or for a public load balancer. */
+export function needsPublicSubnets(config: ClusterConfig): boolean {
+    return config.awsBastion === undefined || config.awsPublicEndpoint || ingressSpec(config)?.isPublic === true;
 }
 
 /** Validates the configuration for platform `aws`. */
@@ -29,6 +30,7 @@ export function awsRules(config: ClusterConfig): string[] {
         ...zoneRules(config),
         ...vpcRules(config),
         ...accessRules(config),
+        ...ingressRules(config),
         ...awsBastionRules(config),
         ...machineRules(config),
         ...imageRules(config),
@@ -118,8 +120,9 @@ export function capacityWarnings(config: ClusterConfig): string[] {
     const named = poolsOf(config).map(({ nodes }) => nodes.length);
     const groups = autoscalingPools(config).map(({ max, maxUnavailable }) => max + Math.min(max, maxUnavailable));
     const counts = [etcdNames(config).length, ...named, Math.max(...named), ...groups];
+    const forBalancers = balancerAddresses + (ingressSpec(config)?.isPublic === false ? 1 : 0);
     // Estimate the addresses needed in the fullest zone: each pool's size divided by the number of zones, rounded up.
-    const needed = counts.reduce((sum, count) => sum + Math.ceil(count / zones.length), balancerAddresses);
+    const needed = counts.reduce((sum, count) => sum + Math.ceil(count / zones.length), forBalancers);
     const room = zoneCapacity(vpc.cidr);
     return needed > room
         ? [
@@ -159,10 +162,7 @@ function accessRules(config: ClusterConfig): string[] {
                   `awsAllowedCidrs: is empty, so nobody could reach ${entryPoints.join(" and ")}; list the CIDRs that you connect from, for example [203.0.113.7/32]`,
               ]
             : []),
-        ...cidrs
-            .filter((cidr) => cidr !== everybody && cidrProblem(cidr, "203.0.113.7/32") !== undefined)
-            .map((cidr) => `awsAllowedCidrs: ${cidrProblem(cidr, "203.0.113.7/32") ?? ""}`),
-        ...repeatedIn("awsAllowedCidrs", cidrs),
+        ...cidrListRules("awsAllowedCidrs", cidrs),
         ...(endpoint !== undefined && (/^[\d.]+:/.test(endpoint) || !endpoint.endsWith(":6443"))
             ? [
                   `controlPlaneEndpoint: "${endpoint}" cannot be used with a Network Load Balancer; ` +
@@ -170,6 +170,31 @@ function accessRules(config: ClusterConfig): string[] {
               ]
             : []),
     ];
+}
+
+function ingressRules(config: ClusterConfig): string[] {
+    const { awsIngressCidrs: cidrs = [], loadBalancerAddresses = [] } = config;
+    return [
+        ...(ingressSpec(config)?.isPublic === true && cidrs.length === 0
+            ? [
+                  `awsIngressCidrs: is empty, so nobody could reach the public ingress; list the CIDRs of your clients, or [${everybody}] for the whole internet`,
+              ]
+            : []),
+        ...cidrListRules("awsIngressCidrs", cidrs),
+        ...(loadBalancerAddresses.length > 0
+            ? [
+                  "loadBalancerAddresses: MetalLB announces addresses with ARP, which an AWS VPC ignores; remove the key, and use " +
+                      "ingress: traefik for HTTP and HTTPS, or the AWS Load Balancer Controller (docs/aws-controllers.md)",
+              ]
+            : []),
+    ];
+}
+
+function cidrListRules(key: string, cidrs: readonly string[]): string[] {
+    const problems = cidrs
+        .filter((cidr) => cidr !== everybody)
+        .flatMap((cidr) => cidrProblem(cidr, "203.0.113.7/32") ?? []);
+    return [...problems.map((problem) => `${key}: ${problem}`), ...repeatedIn(key, cidrs)];
 }
 
 function repeatedIn(key: string, values: readonly string[]): string[] {

@@ -56,13 +56,13 @@ export class AwsSecurityGroups extends pulumi.ComponentResource {
     }
 
     private ingress(name: string, rule: Rule, { allowedCidrs, bastion }: AwsSecurityGroupsArgs): void {
-        const { from, to } = rule;
+        const { from, to, cidrs = allowedCidrs } = rule;
         if (to === "anybody" || to === "allowed") {
             return;
         }
         const sources =
             from === "allowed" || from === "anybody"
-                ? allowedCidrs.map((cidrIpv4) => ({ suffix: `-${cidrIpv4}`, source: { cidrIpv4 } }))
+                ? cidrs.map((cidrIpv4) => ({ suffix: `-${cidrIpv4}`, source: { cidrIpv4 } }))
                 : [{ suffix: "", source: from === "bastion" ? this.bastionSource(bastion) : this.sourceOf(from) }];
         for (const { suffix, source } of sources) {
             new vpc.SecurityGroupIngressRule(

@@ -1,14 +1,25 @@
-import { apiServerPort } from "../../../base/ports";
+import { apiServerPort, ingressNodePorts, ingressPorts } from "../../../base/ports";
+import type { AwsIngressSpec } from "./ingressPlan";
 
 /** The kinds of resource that have their own security group. */
-export type Group = "bastion" | "loadBalancer" | "publicLoadBalancer" | "controlPlane" | "worker" | "etcd";
-/** The source or destination of a rule: a security group, `awsAllowedCidrs`, or any address. */
+export type Group =
+    | "bastion"
+    | "loadBalancer"
+    | "publicLoadBalancer"
+    | "ingress"
+    | "publicIngress"
+    | "controlPlane"
+    | "worker"
+    | "etcd";
+/** The source or destination of a rule: a security group, the CIDRs that the user allows, or any address. */
 export type Side = Group | "allowed" | "anybody";
 
 /** Traffic that is allowed from a source to a destination. Replies are always allowed. */
 export interface Rule {
     readonly from: Side;
     readonly to: Side;
+    /** The CIDRs of the source "allowed". @default `awsAllowedCidrs` */
+    readonly cidrs?: readonly string[];
     readonly protocol: "tcp" | "udp" | "icmp" | "all";
     /** First and last port, or ICMP type and code. Not set for protocol "all". */
     readonly ports?: readonly [number, number];
@@ -20,10 +31,12 @@ export interface Rule {
 export interface RuleArgs {
     readonly etcd: "stacked" | "external";
     readonly cni: "flannel" | "cilium" | "none";
-    /** Whether the cluster has an internet-facing load balancer. */
+    /** Whether the API has an internet-facing load balancer. */
     readonly isPublic: boolean;
     /** The security group id or CIDR of an existing bastion. Not set if the stack creates the bastion. */
     readonly bastion?: string;
+    /** Undefined if ingress is off. */
+    readonly ingress?: AwsIngressSpec | undefined;
 }
 
 const nodes = ["controlPlane", "worker"] as const;
@@ -37,11 +50,12 @@ const echoRequest: readonly [number, number] = [8, 0];
 const fragmentationNeeded: readonly [number, number] = [3, 4];
 
 /** The security groups that a cluster needs. */
-export function groupsOf({ etcd, isPublic, bastion }: RuleArgs): Group[] {
+export function groupsOf({ etcd, isPublic, bastion, ingress }: RuleArgs): Group[] {
     return [
         ...(bastion === undefined ? (["bastion"] as const) : []),
         "loadBalancer",
         ...(isPublic ? (["publicLoadBalancer"] as const) : []),
+        ...(ingress === undefined ? [] : [ingressGroup(ingress)]),
         ...nodes,
         ...(etcd === "external" ? (["etcd"] as const) : []),
     ];
@@ -96,6 +110,7 @@ export function rulesOf(args: RuleArgs): Rule[] {
             reason: "pods reach the Service kubernetes without the load balancer",
         })),
         ...etcdRules(args),
+        ...(args.ingress === undefined ? [] : ingressRules(args.ingress, args.bastion)),
         ...nodes.flatMap((from) =>
             nodes.map((to): Rule => ({
                 from,
@@ -118,6 +133,35 @@ export function rulesOf(args: RuleArgs): Rule[] {
     // For an existing bastion, keep only the rules for its traffic to the cluster.
     const mayCome = (from: Side, to: Side): boolean => exists(groups, from) || (from === "bastion" && to !== "anybody");
     return all.filter(({ from, to }) => mayCome(from, to) && exists(groups, to));
+}
+
+/** The security group of the ingress load balancer. */
+export function ingressGroup({ isPublic }: AwsIngressSpec): Group {
+    return isPublic ? "publicIngress" : "ingress";
+}
+
+function ingressRules(spec: AwsIngressSpec, bastion: string | undefined): Rule[] {
+    const balancer = ingressGroup(spec);
+    // Machines reach an internet-facing load balancer from public addresses, which no security group matches.
+    const insiders: readonly Group[] = spec.isPublic ? [] : ["bastion", ...nodes];
+    // AWS refuses a second rule for the CIDR of an existing bastion.
+    const cidrs = spec.cidrs.filter((cidr) => spec.isPublic || cidr !== bastion);
+    const tcp = (from: Side, to: Side, port: number, reason: string): Rule => ({
+        from,
+        to,
+        protocol: "tcp",
+        ports: [port, port],
+        reason,
+    });
+    return [
+        ...Object.values(ingressPorts).flatMap((port) => [
+            { ...tcp("allowed", balancer, port, "clients of applications"), cidrs },
+            ...insiders.map((from) => tcp(from, balancer, port, "pods and SSH tunnels to applications")),
+        ]),
+        ...Object.entries(ingressNodePorts).flatMap(([name, port]) =>
+            spec.nodeGroups.map((to) => tcp(balancer, to, port, `${name} port of Traefik`)),
+        ),
+    ];
 }
 
 function ciliumRules(): Rule[] {

@@ -155,6 +155,10 @@ export const awsKeys = {
     },
     /** Whether to add an internet-facing load balancer through which `awsAllowedCidrs` can reach the API server. */
     awsPublicEndpoint: { type: "boolean", read: trueOrFalse, default: false },
+    /** Whether the load balancer of `ingress` is internet-facing. Changing it changes its DNS name. See [aws.md](aws.md#ingress). */
+    awsPublicIngress: { type: "boolean", read: trueOrFalse, absent: "`false`", example: "true" },
+    /** CIDRs that may connect to ports 80 and 443 of the load balancer of `ingress`. Required with `awsPublicIngress`. */
+    awsIngressCidrs: { type: "list of IPv4 CIDRs", read: textList, absent: "`[]`", example: "[0.0.0.0/0]" },
     /** CPU architecture of the EC2 instances: `arm64` or `amd64`. */
     awsArchitecture: { type: "text", read: oneOf(["arm64", "amd64"]), default: "arm64" },
     /** Image for new EC2 instances: `debian-13`, `ubuntu-24.04` or an AMI id. Existing machines keep their image. */

@@ -9,7 +9,7 @@ import { LocalScript } from "../../machine/localScript";
 import { loginValues } from "../../machine/login";
 import { overSshAfterBoot } from "../../machine/overSsh";
 import { readScript, Script } from "../../machine/script";
-import type { Endpoint, MachineRecords, Platform } from "../platform";
+import type { Endpoint, IngressEndpoint, MachineRecords, Platform } from "../platform";
 import { knownHosts, type Machine, type Role } from "../../machine/machine";
 import { VirtualAddress } from "../virtualAddress";
 import type { HttpProxy } from "../../machine/httpProxy";
@@ -53,6 +53,8 @@ export interface HostsPlatformArgs {
     readonly secondLoadBalancer: HostSpec | undefined;
     /** The virtual IP, shared by the load balancers or, if there are none, by the control planes. */
     readonly virtualAddress: string | undefined;
+    /** Whether the load balancers also serve applications. @default false */
+    readonly hasIngress?: boolean;
     /** Proxy for installing packages. */
     readonly httpProxy?: HttpProxy | undefined;
     /** Whether the cluster is already running, which means that its endpoint responds. */
@@ -118,6 +120,7 @@ export function createHostsPlatform(
         secondLoadBalancer:
             secondLoadBalancer in hosts ? specOf(secondLoadBalancer, loadBalancer, secondLoadBalancer) : undefined,
         virtualAddress: config.virtualAddress,
+        hasIngress: config.ingress === "traefik" && balancer !== undefined,
         httpProxy: proxyOf(config),
         isRunning: exists && !isRestored,
         mayBeBooting: given !== undefined,
@@ -140,6 +143,7 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
     readonly machines: readonly Machine[];
     readonly loadBalancers: readonly Machine[];
     readonly endpoint: pulumi.Output<Endpoint>;
+    readonly ingress: pulumi.Output<IngressEndpoint> | undefined;
     readonly wayToEndpoint: readonly pulumi.Resource[];
     readonly movingEndpoint: readonly pulumi.Resource[];
     readonly admin: Machine;
@@ -175,6 +179,7 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
         this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
         this.knownHosts = knownHosts([this.admin, ...second, ...this.machines]);
         this.endpoint = pulumi.output(args.endpoint);
+        this.ingress = args.hasIngress === true ? ingressOf(args, this.loadBalancers) : undefined;
         this.registerOutputs();
     }
 
@@ -183,13 +188,30 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
         clusterName,
         virtualAddress: address,
         httpProxy,
+        hasIngress = false,
     }: HostsPlatformArgs): readonly pulumi.Resource[] {
         const controlPlanes = this.machines.filter(({ role }) => role === "control-plane");
         const machines = this.loadBalancers.length > 0 ? this.loadBalancers : controlPlanes;
         return address === undefined
             ? []
-            : new VirtualAddress(`${clusterName}-address`, { address, machines, httpProxy }, { parent: this }).shares;
+            : new VirtualAddress(
+                  `${clusterName}-address`,
+                  { address, machines, httpProxy, hasIngress },
+                  { parent: this },
+              ).shares;
     }
+}
+
+function ingressOf(
+    { virtualAddress, admin: balancer }: HostsPlatformArgs,
+    balancers: readonly Machine[],
+): pulumi.Output<IngressEndpoint> {
+    const host = virtualAddress ?? balancer.host ?? balancer.address;
+    return pulumi.output({
+        address: virtualAddress ?? balancer.address,
+        urls: { http: pulumi.interpolate`http://${host}`, https: pulumi.interpolate`https://${host}` },
+        proxies: balancers.map(({ address }) => address),
+    });
 }
 
 interface HostMachineArgs {

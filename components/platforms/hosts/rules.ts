@@ -1,6 +1,7 @@
 import { IPv4 } from "ipaddr.js";
 import { apiServerPort } from "../../../base/ports";
 import { endpointParts, portProblem } from "../../../config/rules/addresses";
+import { addressPoolRules } from "../../../config/rules/serving";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 import { etcdNames } from "../../../config/rules/etcd";
 import { admin, loadBalancer, secondLoadBalancer } from "../../../base/machinesInFront";
@@ -33,6 +34,10 @@ export function hostRules(config: ClusterConfig): string[] {
         ...virtualAddressRules(config),
         ...Object.entries(config.hosts).flatMap(([name, host]) => hostProblems(config, name, host)),
         ...duplicateProblems(config),
+        ...addressPoolRules(config, {
+            ...Object.fromEntries(Object.entries(config.hosts).map(([name, { address }]) => [name, address])),
+            virtualAddress: config.virtualAddress,
+        }),
         ...privateKeyProblems("hostsKey", config.hostsKey, "all machines"),
     ];
 }

@@ -9,18 +9,22 @@ export interface LocalFacts extends PlatformFacts {
     readonly localSubnet?: string;
     readonly localApiPort?: number;
     readonly localSshPort?: number;
+    /** Recorded only if ingress is on. */
+    readonly localHttpPort?: number;
+    readonly localHttpsPort?: number;
     /** The number of load balancers; recorded only if there are two. */
     readonly localLoadBalancers?: 2;
 }
 
 export function localFacts(config: ClusterConfig): LocalFacts {
-    const { localSubnet, localApiPort, localSshPort, localLoadBalancers } = config;
+    const { localSubnet, localApiPort, localSshPort, localLoadBalancers, localHttpPort, localHttpsPort } = config;
     const sizes = poolsOf(config).flatMap(({ nodes, size }) => nodes.map((name) => [name, sizeText(size)] as const));
     return {
         localSubnet,
         localApiPort,
         ...(localSshPort === undefined ? {} : { localSshPort }),
         ...(localLoadBalancers === 2 ? { localLoadBalancers } : {}),
+        ...(config.ingress === "traefik" ? { localHttpPort, localHttpsPort } : {}),
         sizes: Object.fromEntries(sizes),
     };
 }
@@ -31,8 +35,16 @@ function sizeText({ cpus, memoryMebibytes }: MachineSize): string {
 
 export function localChanges(before: LocalFacts, after: LocalFacts): PlatformChanges {
     const more = (after.localLoadBalancers ?? 1) - (before.localLoadBalancers ?? 1);
+    // Docker cannot change the published ports of a container.
+    const togglesIngress = (before.localHttpPort === undefined) !== (after.localHttpPort === undefined);
+    const portKeys = [
+        ...(["localApiPort", "localHttpPort", "localHttpsPort"] as const).filter(
+            (key) => after[key] !== undefined && differs(key, before, after),
+        ),
+        ...(togglesIngress ? ["ingress"] : []),
+    ];
     return {
-        balancerKeys: differs("localApiPort", before, after) ? ["localApiPort"] : [],
+        balancerKeys: portKeys.length === 0 ? [] : [portKeys.join(", ")],
         refusals: [
             ...(more < 0
                 ? [

@@ -4,12 +4,12 @@ import type { ClusterConfig } from "../../../config/clusterConfig";
 import { etcdNames } from "../../../config/rules/etcd";
 import { loadBalancer, secondLoadBalancer } from "../../../base/machinesInFront";
 import { poolsOf } from "../../../config/pools";
-import { apiServerPort } from "../../../base/ports";
+import { apiServerPort, ingressPorts } from "../../../base/ports";
 import { LocalScript } from "../../machine/localScript";
 import { Script } from "../../machine/script";
 import { localAddress, pairAddress } from "./addresses";
 import { LocalMachine, type LocalMachineArgs, type LocalMachineSpec } from "./machine";
-import type { Endpoint, MachineRecords, Platform } from "../platform";
+import type { Endpoint, IngressEndpoint, MachineRecords, Platform } from "../platform";
 import { knownHosts, type Machine, sshPort } from "../../machine/machine";
 import { WorkerMachines } from "./workerMachines";
 import { VirtualAddress } from "../virtualAddress";
@@ -62,6 +62,8 @@ export function createLocalPlatform(
         clusterName: `${pulumi.getProject()}-${config.clusterName}`,
         subnet: config.localSubnet,
         apiPort: config.localApiPort,
+        webPorts:
+            config.ingress === "traefik" ? { http: config.localHttpPort, https: config.localHttpsPort } : undefined,
         sshPort: config.localSshPort,
         loadBalancer: balancer(loadBalancer),
         secondLoadBalancer: isPair ? balancer(secondLoadBalancer) : undefined,
@@ -85,6 +87,8 @@ export interface LocalPlatformArgs {
      * Port on 127.0.0.1 that is forwarded to the load balancer's sshd. If set, the load balancer is the SSH jump host.
      */
     readonly sshPort: number | undefined;
+    /** Ports on 127.0.0.1 that are forwarded to ports 80 and 443; undefined if ingress is off. */
+    readonly webPorts?: Readonly<Record<"http" | "https", number>> | undefined;
     readonly loadBalancer: Spec;
     /** The second HAProxy machine, which shares the virtual IP with the first. */
     readonly secondLoadBalancer: Spec | undefined;
@@ -103,6 +107,7 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
     readonly machines: readonly Machine[];
     readonly loadBalancers: readonly Machine[];
     readonly endpoint: pulumi.Output<Endpoint>;
+    readonly ingress: pulumi.Output<IngressEndpoint> | undefined;
     readonly wayToEndpoint: readonly pulumi.Resource[];
     readonly movingEndpoint: readonly pulumi.Resource[] = [];
     readonly whenBalancing: (balancers: readonly pulumi.Resource[]) => void;
@@ -152,7 +157,11 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
         } else {
             this.admin = machine(args.loadBalancer, { ...publishedPorts(args), dependsOn: afterSecond });
             this.loadBalancers = [this.admin, machine(args.secondLoadBalancer)];
-            const shared = { address: localAddress(args.subnet, loadBalancer), machines: this.loadBalancers };
+            const shared = {
+                address: localAddress(args.subnet, loadBalancer),
+                machines: this.loadBalancers,
+                hasIngress: args.webPorts !== undefined,
+            };
             this.movingEndpoint = new VirtualAddress(`${name}-address`, shared, { parent: this }).shares;
         }
         const overAdmin = { way: { proxy: this.admin.connection }, dependsOn: [...dependsOn, this.admin.resource] };
@@ -161,16 +170,21 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
         this.loginKey = pulumi.secret(login.privateKeyOpenssh);
         this.knownHosts = knownHosts([...this.loadBalancers, ...this.machines]);
         this.endpoint = pulumi.output(endpointOf(args));
+        this.ingress = ingressOf(args);
         this.registerOutputs();
     }
 }
 
 /** The first load balancer's published ports, and its SSH settings if the SSH port is published. */
-function publishedPorts({ apiPort, sshPort: port }: LocalPlatformArgs): Partial<LocalMachineArgs> {
-    const api = `${loopback}:${apiPort}:${apiServerPort}`;
+function publishedPorts({ apiPort, sshPort: port, webPorts }: LocalPlatformArgs): Partial<LocalMachineArgs> {
+    const web =
+        webPorts === undefined
+            ? []
+            : [`${webPorts.http}:${ingressPorts.http}`, `${webPorts.https}:${ingressPorts.https}`];
+    const publish = [`${apiPort}:${apiServerPort}`, ...web].map((ports) => `${loopback}:${ports}`).join(" ");
     return port === undefined
-        ? { publish: api }
-        : { publish: `${api} ${loopback}:${port}:${sshPort}`, way: { host: loopback, port } };
+        ? { publish }
+        : { publish: `${publish} ${loopback}:${port}:${sshPort}`, way: { host: loopback, port } };
 }
 
 /**
@@ -185,4 +199,23 @@ function endpointOf({
     return second === undefined
         ? { forNodes, forOperator: `${loopback}:${apiPort}` }
         : { forNodes, forOperator: forNodes, certSAN: loopback };
+}
+
+/** Like the API endpoint, the URLs use the virtual IP if there are two load balancers. */
+function ingressOf({
+    webPorts,
+    subnet,
+    loadBalancer: first,
+    secondLoadBalancer: second,
+}: LocalPlatformArgs): pulumi.Output<IngressEndpoint> | undefined {
+    if (webPorts === undefined) {
+        return undefined;
+    }
+    const address = localAddress(subnet, loadBalancer);
+    const urls = { http: `http://${loopback}:${webPorts.http}`, https: `https://${loopback}:${webPorts.https}` };
+    return pulumi.output(
+        second === undefined
+            ? { address, urls, proxies: [first.address] }
+            : { address, proxies: [first.address, second.address] },
+    );
 }

@@ -1,11 +1,13 @@
 import { IPv4 } from "ipaddr.js";
 import { loadBalancer } from "../../../base/machinesInFront";
 import { apiServerPort } from "../../../base/ports";
-import { parseSubnet } from "../../../base/subnet";
+import { addressAt, parseSubnet } from "../../../base/subnet";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 import { poolsOf } from "../../../config/pools";
 import { endpointParts, endpointRules, portRules } from "../../../config/rules/addresses";
 import { cidrProblem, overlapping, subnetsContaining } from "../../../config/rules/network";
+import { addressPoolRules } from "../../../config/rules/serving";
+import { boundsOf } from "../../../config/values/addressRanges";
 import { localAddress, localPoolLimit, localWorkerLimit } from "./addresses";
 
 const subnetExample = "172.30.0.0/24";
@@ -15,9 +17,9 @@ export function localRules(config: ClusterConfig): string[] {
     const problem = cidrProblem(config.localSubnet, subnetExample);
     const ofSubnet =
         problem === undefined
-            ? [...sizeRules(config), ...overlapRules(config), ...balancerRules(config)]
+            ? [...sizeRules(config), ...overlapRules(config), ...balancerRules(config), ...serviceAddressRules(config)]
             : [`localSubnet: ${problem}`];
-    return [...ofSubnet, ...pairRules(config), ...sshPortRules(config), ...cniRules(config)];
+    return [...ofSubnet, ...pairRules(config), ...sshPortRules(config), ...webPortRules(config), ...cniRules(config)];
 }
 
 function cniRules({ cni }: ClusterConfig): string[] {
@@ -44,6 +46,34 @@ function sshPortRules({ localSshPort: port, localApiPort }: ClusterConfig): stri
         return [`localSshPort: ${port} is already used as localApiPort; choose another port`];
     }
     return port === undefined ? [] : portRules("localSshPort", port);
+}
+
+function webPortRules(config: ClusterConfig): string[] {
+    const ports = ["localApiPort", "localSshPort", "localHttpPort", "localHttpsPort"] as const;
+    return (config.ingress === "traefik" ? (["localHttpPort", "localHttpsPort"] as const) : []).flatMap((key) => {
+        const first = ports.find((each) => config[each] === config[key]) ?? key;
+        return first === key
+            ? portRules(key, config[key])
+            : [`${key}: ${config[key]} is already used as ${first}; choose another port`];
+    });
+}
+
+/** `loadBalancerAddresses` must be in the subnet, above the last worker. */
+function serviceAddressRules(config: ClusterConfig): string[] {
+    const { localSubnet, loadBalancerAddresses = [] } = config;
+    if (loadBalancerAddresses.length === 0) {
+        return [];
+    }
+    const [first, last] = boundsOf(localSubnet);
+    const at = (offset: number): string => addressAt(parseSubnet(localSubnet), offset);
+    const machines = `${at(0)}-${localAddress(localSubnet, `worker-${Math.max(config.workerNodes, 1)}`)}`;
+    const outside = loadBalancerAddresses.filter((range) => boundsOf(range).some((end) => end < first || end > last));
+    return outside.length === 0
+        ? addressPoolRules(config, { "the addresses for machines": machines })
+        : outside.map(
+              (range) =>
+                  `loadBalancerAddresses: ${range} is not within localSubnet ${localSubnet}; for example ${at(200)}-${at(220)}`,
+          );
 }
 
 function sizeRules(config: ClusterConfig): string[] {

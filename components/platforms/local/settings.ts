@@ -16,6 +16,10 @@ export const localKeys = {
      * briefly interrupts the API.
      */
     localApiPort: { type: "number", read: wholeNumber, default: 16443 },
+    /** Port on this computer's 127.0.0.1 for HTTP to the ingress of platform `local`. Changing it replaces the load balancer. */
+    localHttpPort: { type: "number", read: wholeNumber, default: 18080 },
+    /** Port on this computer's 127.0.0.1 for HTTPS to the ingress of platform `local`. Changing it replaces the load balancer. */
+    localHttpsPort: { type: "number", read: wholeNumber, default: 18443 },
     /**
      * Number of load balancers on platform `local`: 1, or 2 that share a virtual IP. See
      * [local.md](local.md#two-load-balancers).

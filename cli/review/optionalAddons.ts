@@ -1,0 +1,39 @@
+import { nameOf, parentOf, type Step, typeOf, typesOf } from "./preview";
+
+const kept = "its CRDs, namespaces and volumes are kept";
+
+/** The effect on workloads when a built-in addon is removed. */
+const removalNotices: Readonly<Record<string, string>> = {
+    traefik: "Ingresses and Gateways are kept, but no longer served",
+    metallb: "the addresses of LoadBalancer Services stop answering",
+    "local-path": "existing volumes keep working, new claims stay pending",
+    "gateway-api": "its CRDs, Gateways and routes are kept, but Traefik no longer serves them",
+};
+
+export function isOptionalAddon(urn: string): boolean {
+    return typesOf(urn).includes("kubeadm:index:Addons") && typeOf(urn) === "kubeadm:index:Addon";
+}
+
+/** The charts, manifests and built-in addons that are removed, installed or applied again. Removals run first. */
+export function optionalAddonChanges(steps: readonly Step[]): { readonly what: string; readonly noticed: string }[] {
+    const addonOf = (urn: string): string => nameOf(urn).replace(/^addon-/, "");
+    const components = steps.filter(({ urn }) => isOptionalAddon(urn));
+    const removed = components
+        .filter(({ op }) => op === "delete")
+        .map(({ urn, oldState }) => ({
+            what: `${addonOf(urn)} is removed`,
+            noticed: (oldState?.inputs?.["builtIn"] === true ? removalNotices[addonOf(urn)] : undefined) ?? kept,
+        }));
+    const verbs: Readonly<Record<string, string>> = { create: "is installed", update: "is updated" };
+    const names = steps
+        .filter(({ op }) => op !== "delete")
+        .map(parentOf)
+        .filter(isOptionalAddon)
+        .map(addonOf);
+    const applied = [...new Set(names)].map((name) => {
+        const verb = verbs[components.find(({ urn }) => addonOf(urn) === name)?.op ?? ""];
+        return { what: `${name} ${verb ?? "is applied again, with its current secrets and options"}`, noticed: "" };
+    });
+    // Sorted, because a saved review is compared as text.
+    return [removed, applied].flatMap((lines) => lines.sort((one, other) => (one.what < other.what ? -1 : 1)));
+}

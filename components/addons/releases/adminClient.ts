@@ -1,0 +1,107 @@
+import { setTimeout } from "node:timers/promises";
+import { gunzipSync } from "node:zlib";
+import * as pulumi from "@pulumi/pulumi";
+import { fileDownloads, helmDownloads, type PinnedFile } from "../../../base/addonSoftware";
+import { yamlDocument } from "../../../base/yamlDocument";
+import { type Downloads, downloadValues } from "../../machine/downloads";
+import type { Machine } from "../../machine/machine";
+import type { Values } from "../../machine/remoteScript";
+import { runRemotely } from "../../machine/runScript";
+import { Script } from "../../machine/script";
+import { warningsIn } from "../../machine/stepWarnings";
+import type { KubernetesObject } from "./objects";
+import type { ChartRelease } from "./release";
+
+const runKubectl = new Script("components/addons/releases/run-kubectl.sh", "kubectl.sh", "edits.sh");
+const fetchManifests = new Script("components/addons/releases/fetch-manifests.sh", "download.sh", "pinned.sh");
+const installChart = new Script(
+    "components/addons/releases/install-chart.sh",
+    "kubectl.sh",
+    "download.sh",
+    "pinned.sh",
+);
+
+/** Everything with a side effect that installing or removing a release needs. */
+export interface AdminClient {
+    /** Returns kubectl's stdout, or throws with its stderr. `objects` are passed as `--filename -`. */
+    kubectl(args: readonly string[], objects?: readonly KubernetesObject[]): Promise<string>;
+    /** Saves the live objects on the admin machine, and warns that edits are overwritten. */
+    saveEdits(objects: readonly KubernetesObject[]): Promise<void>;
+    download(files: readonly PinnedFile[]): Promise<string[]>;
+    helmUpgrade(release: ChartRelease, flags: readonly string[]): Promise<void>;
+    /** Yields once for each attempt, with pauses, until the time is up. */
+    attempts(seconds: number): AsyncIterable<{ readonly isLast: boolean }>;
+    progress(line: string): void;
+    warn(line: string): void;
+}
+
+export interface AdminAccess extends Downloads {
+    readonly admin: Machine;
+    readonly adminKubeconfig: pulumi.Output<string>;
+}
+
+/** Runs kubectl and Helm on the admin machine. Messages start with `name`, and are shown beside `resource`. */
+export function adminClient(
+    name: string,
+    access: AdminAccess,
+    resource: pulumi.Resource,
+    signal: AbortSignal,
+): AdminClient {
+    const { admin, adminKubeconfig: KUBECONFIG_TEXT, httpProxy } = access;
+    const run = (script: Script, values: Values, limitSeconds = 900): Promise<string> =>
+        runRemotely({ connection: admin.connection, script, values, httpProxy, limitSeconds }, { signal });
+    const kubectl = (
+        args: readonly string[],
+        items?: readonly KubernetesObject[],
+        SAVES_EDIT = false,
+    ): Promise<string> =>
+        run(runKubectl, {
+            NODE: name,
+            ARGUMENTS: items === undefined ? args : [...args, "--filename", "-"],
+            INPUT: items === undefined ? "" : JSON.stringify({ apiVersion: "v1", kind: "List", items }),
+            SAVES_EDIT,
+            KUBECONFIG_TEXT,
+        });
+    const downloading = (files: readonly PinnedFile[]): Values => ({
+        // NODE selects the lock, so that downloads on this machine never overlap.
+        NODE: admin.name,
+        PINS: files.map(({ sha256 }) => sha256),
+        ...downloadValues({ ...access, downloads: [...helmDownloads, ...fileDownloads(files)] }),
+    });
+    return {
+        kubectl,
+        async saveEdits(objects) {
+            const output = await kubectl(["get", "--ignore-not-found", "--output", "yaml"], objects, true);
+            await pulumi.log.warn(warningsIn(output).join("\n"), resource);
+        },
+        async download(files) {
+            const output = files.length === 0 ? "" : await run(fetchManifests, downloading(files));
+            return [...output.matchAll(/^manifest (.+)$/gm)].map(([, packed = ""]) =>
+                gunzipSync(Buffer.from(packed, "base64")).toString(),
+            );
+        },
+        async helmUpgrade({ namespace, chart, values, secrets, isCilium, timeoutSeconds }, flags) {
+            const variables = {
+                ...downloading("download" in chart ? [chart.download] : []),
+                ...(isCilium ? { PINS: [] } : {}),
+                RELEASE: name,
+                NAMESPACE: namespace,
+                ARCHIVE: "base64" in chart ? chart.base64 : "",
+                VALUES: [...values, secrets].map(yamlDocument),
+                FLAGS: flags,
+                KUBECONFIG_TEXT,
+            };
+            await run(installChart, variables, 900 + timeoutSeconds);
+        },
+        async *attempts(seconds) {
+            const deadline = Date.now() + seconds * 1000;
+            while (Date.now() < deadline) {
+                yield { isLast: false };
+                await setTimeout(3000, undefined, { signal });
+            }
+            yield { isLast: true };
+        },
+        progress: (line) => void pulumi.log.info(`${name}: ${line}`, resource, undefined, true),
+        warn: (line) => void pulumi.log.warn(`${name}: ${line}`, resource),
+    };
+}

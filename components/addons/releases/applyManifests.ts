@@ -1,0 +1,133 @@
+import { messageOf } from "../../../config/values/readers";
+import { withNamespaces } from "./apiResources";
+import type { ClusterApi } from "./clusterApi";
+import { crdKind, groupKind, type KubernetesObject, namespaceObject, parseObjects, titleOf, without } from "./objects";
+import { foreignObjects, type ReleaseRecord, upgradedCrds } from "./ownership";
+import type { DefaultClass, ManifestRelease } from "./release";
+import { render } from "./render";
+import { waitUntilReady } from "./waitUntilReady";
+
+/** Errors that end once a new CRD is served, or a new webhook runs. */
+const starting = /failed calling webhook|no matches for kind|could not find the requested resource/;
+const conflict = /Apply failed with \d+ conflict/;
+
+/** Applies a release's objects and returns them. Objects that it no longer has are deleted only once the rest is ready. */
+export async function applyManifests(
+    release: ManifestRelease,
+    records: readonly ReleaseRecord[],
+    api: ClusterApi,
+): Promise<KubernetesObject[]> {
+    const { name, defaultClass, retainedKinds = [] } = release;
+    const classes = defaultClass === undefined ? [] : await api.list(defaultClass.kind);
+    const wanted = await objectsOf(release, classes, api);
+    const live = await api.get(wanted);
+    const foreign = foreignObjects(name, live, records);
+    const taken = [
+        ...foreign.filter(({ kind }) => kind !== "Namespace"),
+        ...(release.yieldsToOthers ? upgradedCrds(live, wanted) : []),
+    ].map(titleOf);
+    if (taken.length > 0 && release.yieldsToOthers) {
+        api.client.warn(`left as it is, because someone else has installed or upgraded ${taken[0] ?? ""}`);
+        await api.saveRecord({ name, objects: [] });
+        return [];
+    }
+    if (taken.length > 0) {
+        throw new Error(
+            `nothing was applied, because someone else has installed ${taken.slice(0, 5).join(", ")}${taken.length > 5 ? " and more" : ""}; ` +
+                `remove that installation, or remove ${name} from the configuration`,
+        );
+    }
+    const objects = without(wanted, foreign);
+    const record = { name, objects: [], ...records.find((each) => each.name === name), retainedKinds };
+    const dropped = without(record.objects, objects);
+    // A class that was deleted by hand is installed anew, and may become the default again.
+    const hasClass = defaultClass === undefined || classes.some(({ metadata }) => metadata.name === defaultClass.name);
+    const isInstalled = record.isInstalled === true && hasClass;
+    await api.saveRecord({ ...record, objects: [...objects, ...dropped], isInstalled });
+    const first = objects.filter(({ kind }) => kind === "Namespace" || kind === crdKind);
+    await apply(first, release, api);
+    await apply(without(objects, first), release, api);
+    if (defaultClass !== undefined && !isInstalled) {
+        await makeDefault(defaultClass, classes, objects, api);
+    }
+    if (objects.some((object) => !api.served.has(groupKind(object)))) {
+        await api.discover();
+    }
+    await waitUntilReady(objects, release, api);
+    await api.prune(record, dropped);
+    await api.saveRecord({ ...record, objects, isInstalled: true });
+    return objects;
+}
+
+async function objectsOf(
+    release: ManifestRelease,
+    classes: readonly KubernetesObject[],
+    api: ClusterApi,
+): Promise<KubernetesObject[]> {
+    const { namespace, defaultClass, overrides = [] } = release;
+    const given = [...(await api.client.download(release.downloads)).flatMap(parseObjects), ...release.objects];
+    if (given.length === 0) {
+        throw new Error("the manifest has no objects");
+    }
+    const hasOthers = classes.some(({ metadata }) => metadata.name !== defaultClass?.name);
+    const hasNamespace = given.some(({ kind, metadata }) => kind === "Namespace" && metadata.name === namespace);
+    const objects = render(
+        hasNamespace ? given : [namespaceObject(namespace), ...given],
+        [...overrides, ...(hasOthers ? (defaultClass?.besideOthers ?? []) : [])],
+        release,
+    );
+    let unknown: string[] = [];
+    // An operator that was installed just before may still be creating its CRDs.
+    for await (const { isLast } of api.client.attempts(Math.min(60, release.timeoutSeconds))) {
+        const placed = withNamespaces(objects, namespace, api.served);
+        const known = new Set(placed.map(groupKind));
+        unknown = objects
+            .filter((object) => !known.has(groupKind(object)))
+            .map(({ kind, apiVersion }) => `${kind} of ${apiVersion}`);
+        if (unknown.length === 0) {
+            return placed;
+        }
+        if (!isLast) {
+            await api.discover();
+        }
+    }
+    throw new Error(
+        `nothing was applied, because the cluster has no kind ${[...new Set(unknown)].join(", ")}; if another entry installs it, name that entry in \`after\``,
+    );
+}
+
+async function apply(objects: readonly KubernetesObject[], release: ManifestRelease, api: ClusterApi): Promise<void> {
+    let isForced = false;
+    for await (const { isLast } of api.client.attempts(release.timeoutSeconds)) {
+        try {
+            await api.apply(objects, isForced);
+            return;
+        } catch (error) {
+            const hasConflict = conflict.test(messageOf(error));
+            if (isLast || !(hasConflict ? release.forceConflicts : starting.test(messageOf(error)))) {
+                throw error;
+            }
+            if (hasConflict) {
+                await api.client.saveEdits(await api.get(objects));
+                isForced = true;
+            }
+        }
+    }
+}
+
+async function makeDefault(
+    { kind }: DefaultClass,
+    classes: readonly KubernetesObject[],
+    objects: readonly KubernetesObject[],
+    api: ClusterApi,
+): Promise<void> {
+    const annotation = `${kind.toLowerCase()}.kubernetes.io/is-default-class`;
+    const isDefault = ({ metadata: { annotations = {} } }: KubernetesObject): boolean =>
+        Object.entries(annotations).some(([key, value]) => key.endsWith("/is-default-class") && value === "true");
+    if (!classes.some(isDefault)) {
+        await api.annotate(
+            objects.filter((object) => object.kind === kind),
+            `${annotation}=true`,
+        );
+    }
+}

@@ -1,0 +1,108 @@
+import type { AdminClient } from "./adminClient";
+import { type ApiResources, locate, parseApiResources } from "./apiResources";
+import { type KubernetesObject, referenceTo } from "./objects";
+import { deletionRounds, type ReleaseRecord } from "./ownership";
+import { fieldManager, ownerKey } from "./release";
+
+/** The kubectl calls of releases. */
+export class ClusterApi {
+    /** As of the last `discover`. */
+    served: ApiResources = new Map();
+
+    constructor(readonly client: AdminClient) {}
+
+    /** Waits for the API server, and reads the kinds that it serves. */
+    async discover(): Promise<void> {
+        this.served = parseApiResources(await this.client.kubectl(["api-resources", "--no-headers"]));
+        if (!this.served.has("ConfigMap.") || !this.served.has("Deployment.apps")) {
+            throw new Error("the API server did not list its resources");
+        }
+    }
+
+    /** Those of the objects that exist, as the cluster has them. */
+    async get(objects: readonly KubernetesObject[]): Promise<KubernetesObject[]> {
+        const references = locate(objects, this.served).map(({ object }) => object);
+        const args = ["get", "--ignore-not-found", "--show-managed-fields", "--output", "json"];
+        return references.length === 0 ? [] : itemsOf(await this.client.kubectl(args, references));
+    }
+
+    async list(resource: string, ...flags: readonly string[]): Promise<KubernetesObject[]> {
+        return itemsOf(await this.client.kubectl(["get", resource, ...flags, "--output", "json"]));
+    }
+
+    async apply(objects: readonly KubernetesObject[], isForced: boolean): Promise<void> {
+        const flags = ["--field-manager", fieldManager, "--validate=false", `--force-conflicts=${String(isForced)}`];
+        await this.each(["apply", "--server-side", ...flags], objects);
+    }
+
+    /** Uses another field manager than `apply`, so later updates leave the annotation alone. */
+    async annotate(objects: readonly KubernetesObject[], annotation: string): Promise<void> {
+        await this.each(["annotate", "--overwrite", annotation], objects.map(referenceTo));
+    }
+
+    async delete(objects: readonly KubernetesObject[]): Promise<void> {
+        await this.each(["delete", "--ignore-not-found", "--timeout", "300s"], objects.map(referenceTo));
+    }
+
+    /** Deletes those of the objects that still belong to the release and are not retained. */
+    async prune(record: ReleaseRecord, objects: readonly KubernetesObject[]): Promise<void> {
+        for (const round of deletionRounds(record, await this.get(objects))) {
+            await this.delete(round);
+        }
+    }
+
+    /** The records of all releases, oldest first. */
+    async records(): Promise<ReleaseRecord[]> {
+        const flags = [
+            "--namespace",
+            "kube-system",
+            "--selector",
+            ownerKey,
+            "--sort-by",
+            ".metadata.creationTimestamp",
+        ];
+        return (await this.list("configmaps", ...flags)).map(({ metadata, data }) => {
+            try {
+                return JSON.parse(data?.["record"] ?? "") as ReleaseRecord;
+            } catch {
+                throw new Error(`the ConfigMap kube-system/${metadata.name} is damaged; delete it`);
+            }
+        });
+    }
+
+    saveRecord(record: ReleaseRecord): Promise<void> {
+        return this.apply([configMapOf(record)], true);
+    }
+
+    deleteRecord(record: ReleaseRecord): Promise<void> {
+        return this.delete([configMapOf(record)]);
+    }
+
+    private async each(args: readonly string[], objects: readonly KubernetesObject[]): Promise<void> {
+        if (objects.length > 0) {
+            await this.client.kubectl(args, objects);
+        }
+    }
+}
+
+function configMapOf(record: ReleaseRecord): KubernetesObject {
+    return {
+        apiVersion: "v1",
+        kind: "ConfigMap",
+        metadata: {
+            name: `pulumi-kubeadm-addon-${record.name}`,
+            namespace: "kube-system",
+            labels: { [ownerKey]: record.name },
+        },
+        data: { record: JSON.stringify({ ...record, objects: record.objects.map(referenceTo) }) },
+    };
+}
+
+/** Reads kubectl's last JSON document. An attempt that kubectl.sh retried may have printed one before it. */
+function itemsOf(output: string): KubernetesObject[] {
+    if (!/^\{/m.test(output)) {
+        return [];
+    }
+    const object = JSON.parse(output.slice(output.lastIndexOf("\n{") + 1)) as KubernetesObject;
+    return object.kind === "List" ? (object["items"] as KubernetesObject[]) : [object];
+}

@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# Installs or upgrades a Helm release, and leaves it in place if that fails.
+# ARCHIVE is the chart in base64, or empty to download it.
+: "${RELEASE:?}" "${NAMESPACE:?}" "${ARCHIVE?}" "${VALUES[@]:?}" "${FLAGS[@]:?}" "${KUBECONFIG_TEXT:?}"
+
+programs=/usr/local/lib/pulumi-kubeadm/helm-$RELEASE
+# Helm's home directory, on tmpfs. It holds the kubeconfig, which cannot be a pipe because Helm reads it more than once.
+home=/run/pulumi-kubeadm-helm-$RELEASE
+
+main() {
+  local chart=$home/chart.tgz
+  NODE=addon-$RELEASE one_at_a_time
+  trap 'rm --recursive --force "$programs" "$home"' EXIT
+  put_file "$home/kubeconfig" 0600 "$KUBECONFIG_TEXT"
+  phase "downloading Helm and the chart"
+  # The subshell holds the machine's lock only for the downloads.
+  (one_at_a_time && place_chart "$chart")
+  phase "applying the chart"
+  # Helm refuses to upgrade while an interrupted run has left a pending revision.
+  kubectl --namespace "$NAMESPACE" delete secrets \
+    --selector "owner=helm,name=$RELEASE,status in (pending-install,pending-upgrade,pending-rollback)" >/dev/null
+  upgrade "$chart"
+}
+
+place_chart() {
+  local file
+  unpack helm "$programs"
+  if [[ -n $ARCHIVE ]]; then
+    (umask 077 && base64 --decode <<<"$ARCHIVE" >"$1")
+  else
+    file=$(get_pinned 0)
+    cp "$file" "$1"
+  fi
+}
+
+upgrade() {
+  local index values=()
+  for index in "${!VALUES[@]}"; do
+    put_file "$home/values-$index.yaml" 0600 "${VALUES[$index]}"
+    values+=(--values "$home/values-$index.yaml")
+  done
+  # The program reports the failure. The chart's notes on stdout may contain secrets.
+  trap - ERR
+  HOME=$home NO_PROXY="*" no_proxy="*" "$programs/linux-$(architecture)/helm" upgrade "$RELEASE" "$1" --install \
+    --kubeconfig "$home/kubeconfig" --namespace "$NAMESPACE" --reset-values "${FLAGS[@]}" "${values[@]}" >/dev/null
+}
+
+main "$@" </dev/null

@@ -1,0 +1,84 @@
+import { messageOf } from "../../../config/values/readers";
+import type { AdminClient } from "./adminClient";
+import { locate, type Located } from "./apiResources";
+import { applyManifests } from "./applyManifests";
+import { ClusterApi } from "./clusterApi";
+import { installChart, removeChart } from "./helmRelease";
+import type { ReleaseRecord } from "./ownership";
+import type { Release } from "./release";
+import { redact } from "./render";
+
+/** Installs or upgrades a release, and returns its objects. */
+export async function installRelease(release: Release, client: AdminClient): Promise<Located[]> {
+    const api = new ClusterApi(client);
+    try {
+        client.progress("applying");
+        await api.discover();
+        const records = await api.records();
+        refuseMove(
+            release,
+            records.find(({ name }) => name === release.name),
+        );
+        const objects = await (release.kind === "chart"
+            ? installChart(release, api)
+            : applyManifests(release, records, api));
+        return locate(objects, api.served);
+    } catch (error) {
+        const seen = redact(messageOf(error), release.secrets);
+        const repair = /conflicts? with/.test(seen)
+            ? "someone else has changed these fields; revert that, or set forceConflicts: true in the entry"
+            : "fix the cause or revert the change";
+        throw failure(
+            `${release.name}, while: applying it`,
+            seen,
+            `${repair}, then run \`pulumi up\` again; nothing was uninstalled`,
+        );
+    }
+}
+
+/** Removes all recorded releases except those named, newest first. */
+export async function removeOtherReleases(names: readonly string[], client: AdminClient): Promise<void> {
+    const api = new ClusterApi(client);
+    await api.discover();
+    for (const record of (await api.records()).filter(({ name }) => !names.includes(name)).reverse()) {
+        const { name, chartNamespace } = record;
+        client.progress(`removing ${name}`);
+        try {
+            await (chartNamespace === undefined
+                ? api.prune(record, record.objects)
+                : removeChart(record, chartNamespace, api));
+            await api.deleteRecord(record);
+        } catch (error) {
+            throw failure(
+                `${name}, while: removing it`,
+                messageOf(error),
+                "check the objects' finalizers and webhooks, then run `pulumi up` again",
+            );
+        }
+    }
+}
+
+/** Helm cannot move a release, and removing the old one first would uninstall it even if the new one fails. */
+function refuseMove(release: Release, record: ReleaseRecord | undefined): void {
+    if (record !== undefined && record.chartNamespace !== (release.kind === "chart" ? release.namespace : undefined)) {
+        const installed =
+            record.chartNamespace === undefined ? "a manifest" : `a chart in the namespace ${record.chartNamespace}`;
+        throw new Error(
+            `nothing was applied, because ${release.name} is installed as ${installed}; to remove it and install the new one, give the entry another name`,
+        );
+    }
+}
+
+/** A report in the format of prelude.sh, unless a script has already written one. */
+function failure(subject: string, seen: string, repair: string): Error {
+    const lines = seen
+        .trim()
+        .split("\n")
+        .slice(0, 20)
+        .map((line) => line.slice(0, 600));
+    return new Error(
+        /^FAILED /m.test(seen)
+            ? seen
+            : `\nFAILED  ${subject}\n  seen:    ${lines.join("\n           ")}\n  repair:  ${repair}`,
+    );
+}

@@ -1,0 +1,90 @@
+/* Decides which objects a release may change or delete. */
+import { compareVersions } from "../../../config/values/version";
+import { crdKind, groupKind, idOf, type KubernetesObject, without } from "./objects";
+import { fieldManager, ownerKey } from "./release";
+
+/** What a release has applied. It is stored in the cluster, so it is correct after a failed update and after a restore. */
+export interface ReleaseRecord {
+    readonly name: string;
+    /** Set for a chart, whose objects Helm records. */
+    readonly chartNamespace?: string;
+    readonly objects: readonly KubernetesObject[];
+    readonly retainedKinds?: readonly string[];
+    /** Whether an installation has ever succeeded. */
+    readonly isInstalled?: boolean;
+}
+
+/** Deleting one of these would delete the user's objects or data. */
+const retainedKinds = [`${crdKind}.apiextensions.k8s.io`, "Namespace.", "PersistentVolumeClaim.", "PersistentVolume."];
+export const keepAnnotation = "helm.sh/resource-policy";
+
+export function isRetained(object: KubernetesObject): boolean {
+    return retainedKinds.includes(groupKind(object));
+}
+
+/** The live objects that belong to the user or to another release. */
+export function foreignObjects(
+    name: string,
+    live: readonly KubernetesObject[],
+    records: readonly ReleaseRecord[],
+): KubernetesObject[] {
+    const owners = new Map(records.flatMap((record) => record.objects.map((object) => [idOf(object), record.name])));
+    return live.filter((object) => {
+        const [recorded, marked] = [owners.get(idOf(object)), object.metadata.annotations?.[ownerKey]];
+        // An object that a removal has retained can be used again, unless someone has taken it over since.
+        return marked === undefined || (recorded === undefined ? hasOtherManager(object) : recorded !== name);
+    });
+}
+
+function hasOtherManager({ kind, metadata: { managedFields = [] } }: KubernetesObject): boolean {
+    // Only CRDs are shared between installers. Controllers and users routinely change claims and a CRD's `conversion`.
+    return (
+        kind === crdKind &&
+        managedFields.some(
+            ({ manager, fieldsV1 }) =>
+                manager !== fieldManager && JSON.stringify(fieldsV1 ?? {}).includes('"f:versions"'),
+        )
+    );
+}
+
+/** The live CRDs that someone else has upgraded, or that are from a newer release of Gateway API than `wanted`. */
+export function upgradedCrds(
+    live: readonly KubernetesObject[],
+    wanted: readonly KubernetesObject[],
+): KubernetesObject[] {
+    const versionOf = (object: KubernetesObject | undefined): string =>
+        /\d+\.\d+\.\d+/.exec(object?.metadata.annotations?.["gateway.networking.k8s.io/bundle-version"] ?? "")?.[0] ??
+        "0.0.0";
+    return live.filter(
+        (object) =>
+            hasOtherManager(object) ||
+            compareVersions(versionOf(object), versionOf(wanted.find((each) => idOf(each) === idOf(object)))) > 0,
+    );
+}
+
+/**
+ * The live objects that a release may delete, in two rounds. Custom resources go first, because their finalizers may
+ * need the release's controller.
+ */
+export function deletionRounds(record: ReleaseRecord, live: readonly KubernetesObject[]): KubernetesObject[][] {
+    const deleted = live.filter((object) => {
+        const { annotations = {} } = object.metadata;
+        const isKept =
+            isRetained(object) ||
+            record.retainedKinds?.includes(object.kind) === true ||
+            annotations[keepAnnotation] === "keep";
+        return isOwn(record, object) && !isKept;
+    });
+    const custom = deleted.filter(({ apiVersion }) => apiVersion.includes(".") && !apiVersion.includes(".k8s.io/"));
+    return [custom, without(deleted, custom)].filter((round) => round.length > 0);
+}
+
+export function isOwn(
+    { name, chartNamespace }: ReleaseRecord,
+    { metadata: { annotations = {} } }: KubernetesObject,
+): boolean {
+    return chartNamespace === undefined
+        ? annotations[ownerKey] === name
+        : annotations["meta.helm.sh/release-name"] === name &&
+              annotations["meta.helm.sh/release-namespace"] === chartNamespace;
+}

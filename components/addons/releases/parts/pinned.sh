@@ -1,0 +1,14 @@
+#!/usr/bin/env bash
+# Downloads the files of a release.
+: "${PINS[@]-}"
+
+# get_pinned INDEX: like `get`, and also checks the configured checksum, which `get` ignores for a mirror.
+get_pinned() {
+  local file seen
+  file=$(get "addon-$1") || exit
+  seen=$(sha256 "$file")
+  [[ $seen == "${PINS[$1]:-$seen}" ]] ||
+    fail "$(download "addon-$1") has checksum $seen, not ${PINS[$1]}" "the mirror has another version of the file" \
+      "correct sha256, or replace the file in the mirror"
+  echo "$file"
+}

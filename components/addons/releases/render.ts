@@ -1,0 +1,56 @@
+import type { KubernetesObject } from "./objects";
+import { type Override, ownerKey, type Release } from "./release";
+
+/** Applies the overrides, inserts the secrets, and marks each object as the release's. */
+export function render(
+    objects: readonly KubernetesObject[],
+    overrides: readonly Override[],
+    { name, secrets }: Pick<Release, "name" | "secrets">,
+): KubernetesObject[] {
+    return objects.map((object) => {
+        const changes = [
+            ...overrides.filter((each) => each.kind === object.kind && each.name === object.metadata.name),
+            { path: ["metadata", "annotations", ownerKey], value: name },
+        ];
+        return changes.reduce<unknown>(
+            (result, { path, value }) => withField(result, path, value),
+            withSecrets(object, secrets),
+        ) as KubernetesObject;
+    });
+}
+
+function withField(target: unknown, [key, ...rest]: Override["path"], value: unknown): unknown {
+    if (key === undefined) {
+        return value;
+    }
+    const copy = Object.assign(typeof key === "number" ? [] : {}, target);
+    return Object.assign(copy, { [key]: withField(Reflect.get(copy, key), rest, value) });
+}
+
+/** Replaces `${NAME}` inside strings, so a value cannot change the structure. Names end up in the state, and are skipped. */
+function withSecrets(object: KubernetesObject, secrets: Release["secrets"]): KubernetesObject {
+    const inserted = JSON.parse(JSON.stringify(object), (_, value: unknown) =>
+        typeof value === "string"
+            ? value.replaceAll(/\$\{([\w.-]+)\}/g, (whole, name: string) =>
+                  Object.hasOwn(secrets, name) ? String(secrets[name]) : whole,
+              )
+            : value,
+    ) as KubernetesObject;
+    const { name, namespace } = object.metadata;
+    return { ...inserted, metadata: { ...inserted.metadata, name, namespace } };
+}
+
+/** Hides the secrets in a message of kubectl or Helm, also where they are quoted or in base64. */
+export function redact(message: string, secrets: unknown): string {
+    return leavesOf(secrets)
+        .flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1), Buffer.from(secret).toString("base64")])
+        .sort((one, other) => other.length - one.length)
+        .reduce((text, form) => text.replaceAll(form, "[secret]"), message);
+}
+
+function leavesOf(value: unknown): string[] {
+    if (typeof value === "object" && value !== null) {
+        return Object.values(value).flatMap(leavesOf);
+    }
+    return (typeof value === "string" && value !== "") || typeof value === "number" ? [String(value)] : [];
+}

@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# Runs kubectl for a release, with INPUT on its stdin.
+# With SAVES_EDIT, the output is saved as the copy of a manual edit instead of being printed.
+: "${ARGUMENTS[@]:?}" "${INPUT?}" "${SAVES_EDIT:?}"
+
+main() {
+  # The program reports the failure.
+  trap - ERR
+  if [[ $SAVES_EDIT == true ]]; then
+    kubectl "${ARGUMENTS[@]}" <<<"$INPUT" | save_edit "$NODE"
+  elif [[ ${ARGUMENTS[0]} == api-resources ]]; then
+    wait_for_api
+    # It fails if one aggregated API is down, but still lists the others.
+    kubectl "${ARGUMENTS[@]}" || true
+  else
+    kubectl "${ARGUMENTS[@]}" <<<"$INPUT"
+  fi
+}
+
+main "$@" </dev/null

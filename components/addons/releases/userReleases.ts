@@ -1,0 +1,88 @@
+import { readFileSync, statSync } from "node:fs";
+import { resolve } from "node:path";
+import { repeated } from "../../../base/names";
+import { throwAll } from "../../../base/problems";
+import { orderedEntries } from "../../../config/addons";
+import type { ClusterConfig } from "../../../config/clusterConfig";
+import type { AddonEntry } from "../../../config/values/addonEntries";
+import { messageOf } from "../../../config/values/readers";
+import { idOf, type KubernetesObject, parseObjects, titleOf } from "./objects";
+import type { Release } from "./release";
+
+export type UserRelease = Release & Pick<AddonEntry, "after">;
+
+const largestFileMebibytes = 32;
+
+/** The entries of `manifests` and `charts` with the content of their files, in order. Throws one error for all problems. */
+export function userReleases(config: ClusterConfig): UserRelease[] {
+    const problems: string[] = [];
+    const releases = orderedEntries(config).flatMap((entry) => {
+        const key = config.charts?.includes(entry) ? "charts" : "manifests";
+        try {
+            return [releaseOf(key, entry, new Map(Object.entries(config.addonSecrets ?? {})).get(entry.name) ?? {})];
+        } catch (error) {
+            const source = "file" in entry.source ? entry.source.file : "yaml";
+            problems.push(`${key}: ${entry.name}: ${source}: ${messageOf(error)}`);
+            return [];
+        }
+    });
+    throwAll("the configuration", problems);
+    return releases;
+}
+
+function releaseOf(key: "charts" | "manifests", entry: AddonEntry, secrets: Release["secrets"]): UserRelease {
+    const { name, namespace, wait, timeoutSeconds, forceConflicts, after, source, values } = entry;
+    const common = { name, namespace, wait, timeoutSeconds, forceConflicts, after, secrets };
+    if ("download" in source) {
+        return key === "charts"
+            ? { ...common, kind: "chart", chart: source, values: [values] }
+            : { ...common, kind: "manifests", downloads: [source.download], objects: [] };
+    }
+    const content = "file" in source ? readSource(source.file, key) : Buffer.from(source.yaml);
+    if (key === "manifests") {
+        return { ...common, kind: "manifests", downloads: [], objects: objectsOf(content) };
+    }
+    if (content.toString("hex", 0, 2) !== "1f8b") {
+        throw new Error("is not a chart archive (.tgz); create one with helm pull or helm package");
+    }
+    return { ...common, kind: "chart", chart: { base64: content.toString("base64") }, values: [values] };
+}
+
+function readSource(file: string, key: "charts" | "manifests"): Buffer {
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats === undefined) {
+        throw new Error(`${resolve(file)} does not exist; use a path that is relative to the project, or absolute`);
+    }
+    if (!stats.isFile()) {
+        throw new Error(
+            `is not a file; make one of a folder with ${key === "charts" ? "helm package" : "kubectl kustomize"}`,
+        );
+    }
+    if (stats.size > largestFileMebibytes * 1024 ** 2) {
+        throw new Error(`is larger than ${largestFileMebibytes} MiB; split it into several entries`);
+    }
+    return readFileSync(file);
+}
+
+function objectsOf(content: Buffer): KubernetesObject[] {
+    const objects = parseObjects(decode(content));
+    if (objects.length === 0) {
+        throw new Error("has no objects; to remove them from the cluster, remove the entry");
+    }
+    const [id] = repeated(objects.map(idOf));
+    const duplicate = objects.find((object) => idOf(object) === id);
+    if (duplicate !== undefined) {
+        throw new Error(`has ${titleOf(duplicate)} twice; remove one`);
+    }
+    return objects;
+}
+
+/** Also reads UTF-16, which Windows PowerShell writes when output is redirected. */
+function decode(content: Buffer): string {
+    const encodings: Readonly<Record<string, string>> = { fffe: "utf-16le", feff: "utf-16be" };
+    try {
+        return new TextDecoder(encodings[content.toString("hex", 0, 2)] ?? "utf-8", { fatal: true }).decode(content);
+    } catch {
+        throw new Error("is not text in UTF-8; save it in that encoding");
+    }
+}

@@ -1,0 +1,48 @@
+import { IPv4 } from "ipaddr.js";
+import { ingressPorts } from "../../base/ports";
+
+export interface TraefikFlagArgs {
+    /** What Ingresses and Gateways report; undefined if it is not known. */
+    readonly address: string | undefined;
+    readonly proxies: readonly string[];
+    readonly hasGatewayApi: boolean;
+    /** How long a terminating pod accepts connections, while its health check already fails. */
+    readonly drainSeconds: number;
+    /** The user's flags, which override the others. */
+    readonly flags: Readonly<Record<string, string>>;
+}
+
+/** The pod listens on 80 and 443 itself, because the port of a Gateway's listener must be that of an entry point. */
+export const entryPoints = { web: ingressPorts.http, websecure: ingressPorts.https, traefik: 8080 } as const;
+/** How long a terminating pod then waits for open requests. */
+export const finishSeconds = 30;
+
+export function traefikFlags({ address, proxies, hasGatewayApi, drainSeconds, flags }: TraefikFlagArgs): string[] {
+    const reported = (flag: string): string[] =>
+        address === undefined ? [] : [`${flag}.${IPv4.isValidFourPartDecimal(address) ? "ip" : "hostname"}=${address}`];
+    const all = [
+        "global.checkNewVersion=false",
+        "global.sendAnonymousUsage=false",
+        "log.level=WARN",
+        "ping=true",
+        ...Object.entries(entryPoints).flatMap(([name, port]) =>
+            [
+                `address=:${port}`,
+                `transport.lifeCycle.requestAcceptGraceTimeout=${drainSeconds}s`,
+                `transport.lifeCycle.graceTimeOut=${finishSeconds}s`,
+                ...(proxies.length === 0 ? [] : [`proxyProtocol.trustedIPs=${proxies.join(",")}`]),
+            ].map((flag) => `entryPoints.${name}.${flag}`),
+        ),
+        "entryPoints.websecure.http.tls=true",
+        "providers.kubernetesIngress=true",
+        ...reported("providers.kubernetesIngress.ingressEndpoint"),
+        ...(hasGatewayApi
+            ? ["providers.kubernetesGateway=true", ...reported("providers.kubernetesGateway.statusAddress")]
+            : []),
+        ...Object.entries(flags).map((entry) => entry.join("=")),
+    ];
+    // Traefik ignores the case of names. Kubernetes would expand $(NAME), and turns $$ into $.
+    return [
+        ...new Map(all.map((flag) => [flag.split("=")[0]?.toLowerCase(), `--${flag.split("$").join("$$")}`])).values(),
+    ];
+}

@@ -1,0 +1,89 @@
+/* The built-in addons that use their upstream manifests. */
+import { addonSoftware, busyboxImage } from "../../base/addonSoftware";
+import { yamlDocument } from "../../base/yamlDocument";
+import { crdKind } from "./releases/objects";
+import { builtIn, type ManifestRelease, type Override } from "./releases/release";
+
+const podSpec = ["spec", "template", "spec"];
+
+export const storageClass = "local-path";
+
+/** The standard channel's CRDs. Many controllers bring their own copy, which takes precedence. */
+export const gatewayApiRelease: ManifestRelease = {
+    ...builtIn,
+    kind: "manifests",
+    name: "gateway-api",
+    downloads: addonSoftware["gateway-api"].files,
+    objects: [],
+    yieldsToOthers: true,
+};
+
+const helperPod = {
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: { name: "helper-pod" },
+    spec: {
+        priorityClassName: "system-node-critical",
+        tolerations: [{ operator: "Exists" }],
+        containers: [{ name: "helper-pod", image: busyboxImage, imagePullPolicy: "IfNotPresent" }],
+    },
+};
+const volumeFolders = {
+    nodePathMap: [{ node: "DEFAULT_PATH_FOR_NON_LISTED_NODES", paths: ["/var/lib/local-path-provisioner"] }],
+};
+
+export const localPathRelease: ManifestRelease = {
+    ...builtIn,
+    kind: "manifests",
+    name: "local-path",
+    downloads: addonSoftware["local-path"].files,
+    objects: [],
+    defaultClass: { kind: "StorageClass", name: storageClass },
+    overrides: [
+        // A hostPath volume would silently start empty on a replaced machine. A local one fails to mount.
+        set("StorageClass", storageClass, ["metadata", "annotations", "defaultVolumeType"], "local"),
+        // The helper pods mount the node's folder.
+        set(
+            "Namespace",
+            "local-path-storage",
+            ["metadata", "labels", "pod-security.kubernetes.io/enforce"],
+            "privileged",
+        ),
+        set("ConfigMap", "local-path-config", ["data", "helperPod.yaml"], yamlDocument(helperPod)),
+        set("ConfigMap", "local-path-config", ["data", "config.json"], JSON.stringify(volumeFolders)),
+    ],
+};
+
+/** MetalLB in layer 2 mode. It announces nothing from kubeadm's control planes, unless `usesControlPlanes`. */
+export function metallbRelease(addresses: readonly string[], usesControlPlanes: boolean): ManifestRelease {
+    const [apiVersion, metadata] = ["metallb.io/v1beta1", { name: "pulumi-kubeadm", namespace: "metallb-system" }];
+    const speakerArgs = ["--port=9120", "--log-level=info", "--ignore-exclude-lb"];
+    return {
+        ...builtIn,
+        kind: "manifests",
+        name: "metallb",
+        downloads: addonSoftware.metallb.files,
+        objects: [
+            { apiVersion, kind: "IPAddressPool", metadata, spec: { addresses, avoidBuggyIPs: true } },
+            { apiVersion, kind: "L2Advertisement", metadata, spec: { ipAddressPools: [metadata.name] } },
+        ],
+        // Without the pool, the controller would take the addresses from the Services, and later assign other ones.
+        retainedKinds: ["IPAddressPool"],
+        overrides: [
+            // The controller replaces this placeholder, which would look like a manual edit.
+            set(
+                crdKind,
+                "bgppeers.metallb.io",
+                ["spec", "conversion", "webhook", "clientConfig", "caBundle"],
+                undefined,
+            ),
+            ...(usesControlPlanes
+                ? [set("DaemonSet", "speaker", [...podSpec, "containers", 0, "args"], speakerArgs)]
+                : []),
+        ],
+    };
+}
+
+function set(kind: string, name: string, path: Override["path"], value: unknown): Override {
+    return { kind, name, path, value };
+}

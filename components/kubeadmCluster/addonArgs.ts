@@ -1,0 +1,55 @@
+import * as pulumi from "@pulumi/pulumi";
+import { throwAll } from "../../base/problems";
+import { addonKeys } from "../../config/addons";
+import { publicAddonKeys, secretInPublicKey } from "../../config/rules/addons";
+import type { KubeadmClusterArgs } from "./args";
+import { isMap } from "./values";
+
+const placeholder = "known-during-the-update.invalid";
+const placeholderManifest = `{apiVersion: v1, kind: Unknown, metadata: {name: ${placeholder}}}`;
+
+/** What stands in for an unknown value during a preview, by its path. */
+const placeholders: readonly (readonly [RegExp, unknown])[] = [
+    [/^manifests\.\d+\.yaml$/, placeholderManifest],
+    [/^(charts\.\d+\.values|addonSecrets\.[^.]+|traefik\.flags)$/, { unknown: placeholder }],
+    [/^(charts\.\d+\.values\.|addonSecrets\.|traefik\.(flags\.|address$))/, placeholder],
+    [/^addonSecrets$/, {}],
+    [/^loadBalancerAddresses\.\d+$/, (path: string) => `0.1.0.${path.replace(/\D+/, "")}`],
+];
+
+/**
+ * The addon arguments with placeholders for values that are unknown during a preview. Omitting such an argument, as for
+ * other keys, would make the preview announce the removal of its addons.
+ */
+export function knownAddonArgs(subject: string, args: Readonly<Record<string, unknown>>): Record<string, unknown> {
+    const problems: string[] = [];
+    const fill = (value: unknown, path: string): unknown => {
+        if (pulumi.isUnknown(value)) {
+            const [, standIn] = placeholders.find(([pattern]) => pattern.test(path)) ?? [];
+            if (standIn === undefined) {
+                problems.push(
+                    `${path}: must be known during the preview; use outputs only for single values, such as those in values, yaml and addonSecrets`,
+                );
+            }
+            return typeof standIn === "function" ? (standIn as (path: string) => string)(path) : standIn;
+        }
+        if (Array.isArray(value)) {
+            return value.map((item, index) => fill(item, `${path}.${index}`));
+        }
+        return isMap(value)
+            ? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, fill(item, `${path}.${key}`)]))
+            : value;
+    };
+    const pending = [...addonKeys, "addonSecrets"].filter((key) => pulumi.containsUnknowns(args[key]));
+    const filled = Object.fromEntries(pending.map((key) => [key, fill(args[key], key)]));
+    throwAll(subject, problems);
+    return filled;
+}
+
+/** Refuses a secret in an argument that is stored in plain text. */
+export async function refuseSecretAddons(name: string, args: KubeadmClusterArgs): Promise<void> {
+    const isSecret = await Promise.all(
+        publicAddonKeys.map((key) => pulumi.isSecret(pulumi.output<unknown>(args[key]))),
+    );
+    throwAll(`KubeadmCluster ${name}`, publicAddonKeys.filter((_, index) => isSecret[index]).map(secretInPublicKey));
+}

@@ -1,0 +1,33 @@
+import { ingressHealthPath, ingressNodePorts, ingressPorts } from "../../base/ports";
+
+export interface IngressBackends {
+    /** The nodes that may run Traefik. Only those that do pass the health check. */
+    readonly nodes: readonly { readonly name: string; readonly address: string }[];
+    /** For each port. The rest of HAProxy's connections stay free for the API. */
+    readonly maxConnections: number;
+}
+
+/** The sections of haproxy.cfg that pass ports 80 and 443 to Traefik, with the client's address. */
+export function ingressSections({ nodes, maxConnections }: IngressBackends): string {
+    // Reasons for the settings below:
+    // - The idle timeouts are just above Traefik's 180 s, so that Traefik closes idle connections cleanly.
+    // - After a reload all nodes count as up until their first check, so a connection may need many retries.
+    // - A server that is marked down keeps its connections, because a terminating pod finishes its requests.
+    const section = (scheme: "http" | "https", health: (name: string) => string): string => `
+listen ingress-${scheme}
+    bind *:${ingressPorts[scheme]}
+    maxconn ${maxConnections}
+    option dontlog-normal
+    option dontlognull
+    timeout client 200s
+    timeout server 200s
+    timeout client-fin 30s
+    retries 20
+    balance roundrobin
+    default-server send-proxy-v2 tcp-ut 5s
+${nodes.map(({ name, address }) => `    server ${name} ${address}:${ingressNodePorts[scheme]} ${health(name)}`).join("\n")}
+`;
+    const checked = section("http", () => `check port ${ingressNodePorts.health} inter 1s fall 2 rise 1`);
+    const check = `    option httpchk GET ${ingressHealthPath}\n    timeout check 3s\n`;
+    return `${checked}${check}${section("https", (name) => `track ingress-http/${name}`)}`;
+}

@@ -1,0 +1,126 @@
+import * as autoscaling from "@pulumi/aws/autoscaling";
+import * as lb from "@pulumi/aws/lb";
+import * as pulumi from "@pulumi/pulumi";
+import { ingressHealthPath, ingressNodePorts, ingressPorts } from "../../../base/ports";
+import type { AwsIngressSpec } from "./ingressPlan";
+import type { AwsNetwork } from "./network";
+import { named, type Tags } from "./tags";
+import type { IngressEndpoint } from "../platform";
+import type { Machine } from "../../machine/machine";
+
+export interface AwsIngressArgs {
+    readonly spec: AwsIngressSpec;
+    readonly network: AwsNetwork;
+    readonly zones: readonly string[];
+    readonly securityGroupId: pulumi.Input<string>;
+    /** All machines; `spec` selects the targets. */
+    readonly machines: readonly Machine[];
+    readonly tags: Tags;
+}
+
+const targetSettings = {
+    protocol: "TCP",
+    targetType: "instance",
+    // The PROXY header carries the client IP. Preserving it in the packets would drop a pod's connection whenever the
+    // NLB routes it back to the pod's own node (hairpinning).
+    proxyProtocolV2: true,
+    preserveClientIp: "false",
+    deregistrationDelay: 30,
+    connectionTermination: true,
+    // A stopping Traefik fails the health check while it still serves its open connections.
+    targetHealthStates: [{ enableUnhealthyConnectionTermination: false, unhealthyDrainingInterval: 60 }],
+    // Only the nodes that run a Traefik pod are healthy.
+    healthCheck: {
+        protocol: "HTTP",
+        path: ingressHealthPath,
+        port: String(ingressNodePorts.health),
+        matcher: "200",
+        interval: 5,
+        timeout: 3,
+        healthyThreshold: 2,
+        unhealthyThreshold: 2,
+    },
+} satisfies lb.TargetGroupArgs;
+
+/** A Network Load Balancer that forwards ports 80 and 443 to Traefik's node ports; TLS passes through. */
+export class AwsIngress extends pulumi.ComponentResource {
+    readonly endpoint: pulumi.Output<IngressEndpoint>;
+    private readonly spec: AwsIngressSpec;
+    /** By resource name. */
+    private readonly targetGroups = new Map<string, lb.TargetGroup>();
+
+    constructor(name: string, args: AwsIngressArgs, opts: pulumi.ComponentResourceOptions) {
+        const { spec, network, zones } = args;
+        super("kubeadm:platforms:AwsIngress", name, { internal: !spec.isPublic }, opts);
+        this.spec = spec;
+        const tags = named(args.tags, spec.isPublic ? "apps public" : "apps");
+        const balancer = new lb.LoadBalancer(
+            name,
+            {
+                loadBalancerType: "network",
+                internal: !spec.isPublic,
+                subnets: zones.map((zone) =>
+                    spec.isPublic ? network.publicSubnet(zone) : network.privateSubnet(zone),
+                ),
+                securityGroups: [args.securityGroupId],
+                // A zone may have no Traefik pod.
+                enableCrossZoneLoadBalancing: true,
+                tags,
+            },
+            // An internet-facing load balancer requires the internet gateway and its routes to exist first.
+            { parent: this, dependsOn: network },
+        );
+        const machines = args.machines.filter((machine) => spec.nodes.includes(machine.name));
+        for (const scheme of ["http", "https"] as const) {
+            // AWS allows 32 characters in the name of a target group, and Pulumi's suffix takes 8.
+            const portName = `${name}-${ingressPorts[scheme]}`;
+            const port = ingressNodePorts[scheme];
+            const targets = new lb.TargetGroup(
+                portName,
+                { ...targetSettings, vpcId: network.vpcId, port, tags },
+                { parent: this },
+            );
+            this.targetGroups.set(portName, targets);
+            new lb.Listener(
+                portName,
+                {
+                    loadBalancerArn: balancer.arn,
+                    protocol: "TCP",
+                    port: ingressPorts[scheme],
+                    defaultActions: [{ type: "forward", targetGroupArn: targets.arn }],
+                    tags,
+                },
+                { parent: this },
+            );
+            for (const { name: machine, identity, surges } of machines) {
+                new lb.TargetGroupAttachment(
+                    `${portName}-${machine}`,
+                    { targetGroupArn: targets.arn, targetId: identity, port },
+                    { parent: this, deleteBeforeReplace: surges !== true },
+                );
+            }
+        }
+        this.endpoint = pulumi.output({
+            address: balancer.dnsName,
+            proxies: network.subnetCidrs(spec.isPublic ? "public" : "private"),
+        });
+        this.registerOutputs();
+    }
+
+    /**
+     * Registers the instances of an autoscaling pool, if they can run Traefik. The group's own `targetGroupArns` would
+     * not do: the AWS provider detaches nothing when that input is removed.
+     */
+    attach(pool: string, group: autoscaling.Group): void {
+        if (!this.spec.pools.some(({ name }) => name === pool)) {
+            return;
+        }
+        for (const [name, targets] of this.targetGroups) {
+            new autoscaling.Attachment(
+                `${name}-${pool}`,
+                { autoscalingGroupName: group.name, lbTargetGroupArn: targets.arn },
+                { parent: group },
+            );
+        }
+    }
+}

@@ -1,0 +1,99 @@
+import {
+    type AddonSoftware,
+    addonSoftware,
+    type BuiltInAddon,
+    fileDownloads,
+    helmDownloads,
+} from "../base/addonSoftware";
+import type { ClusterConfig } from "./clusterConfig";
+import { autoscalingPools, poolsOf } from "./pools";
+import type { AddonEntry } from "./values/addonEntries";
+import { traefik, type TraefikSettings } from "./values/traefik";
+
+/** The keys that determine the software of the optional addons. */
+export const addonKeys = [
+    "gatewayApi",
+    "storage",
+    "loadBalancerAddresses",
+    "ingress",
+    "traefik",
+    "manifests",
+    "charts",
+] as const;
+
+export type AddonConfig = Pick<ClusterConfig, (typeof addonKeys)[number]>;
+
+/** The built-in addons that are turned on. */
+export function builtInAddons({
+    gatewayApi,
+    storage,
+    loadBalancerAddresses = [],
+    ingress,
+}: AddonConfig): BuiltInAddon[] {
+    const choices = [
+        ["gateway-api", gatewayApi === true],
+        ["local-path", storage === "local-path"],
+        ["metallb", loadBalancerAddresses.length > 0],
+        ["traefik", ingress === "traefik"],
+    ] as const;
+    return choices.flatMap(([name, isOn]) => (isOn ? [name] : []));
+}
+
+/** Undefined if ingress is off. */
+export function traefikOf(config: AddonConfig): TraefikSettings | undefined {
+    return config.ingress === "traefik" ? (config.traefik ?? traefik({})) : undefined;
+}
+
+/**
+ * The user's entries in the order of installation: manifests, then charts, each postponed until its `after` is met.
+ * Entries that wait for each other are left out.
+ */
+export function orderedEntries({ manifests = [], charts = [] }: AddonConfig): AddonEntry[] {
+    const order = (waiting: readonly AddonEntry[]): AddonEntry[] => {
+        const next = waiting.find(({ after }) => !waiting.some(({ name }) => after.includes(name)));
+        return next === undefined ? [] : [next, ...order(waiting.filter((each) => each !== next))];
+    };
+    return order([...manifests, ...charts]);
+}
+
+/** The files that the admin machine downloads for the optional addons, in the format of `downloadLines`. */
+export function addonDownloads(config: AddonConfig): string[] {
+    const files = softwareOf(config).flatMap((each) => each.files);
+    return [...((config.charts ?? []).length > 0 ? helmDownloads : []), ...fileDownloads(files)];
+}
+
+/** The images of the built-in addons, and those that entries list. */
+export function addonImages(config: AddonConfig): string[] {
+    return [...new Set(softwareOf(config).flatMap(({ images }) => images))];
+}
+
+function softwareOf(config: AddonConfig): AddonSoftware[] {
+    const image = traefikOf(config)?.image ?? "";
+    return [
+        ...builtInAddons(config).map((name) =>
+            name === "traefik" ? { files: [], images: [image] } : addonSoftware[name],
+        ),
+        ...orderedEntries(config).map(({ source, images }) => ({
+            files: "download" in source ? [source.download] : [],
+            images,
+        })),
+    ];
+}
+
+/** Whether a pod without tolerations can run on a node with these taints. */
+export function acceptsPods(taints: readonly string[]): boolean {
+    return taints.every((taint) => taint.endsWith(":PreferNoSchedule"));
+}
+
+/** The machines that can run Traefik, by name. */
+export function ingressNodes(config: ClusterConfig): string[] {
+    return poolsOf(config).flatMap(({ nodes, taints }) =>
+        nodes.filter((name) => acceptsPods([...taints, ...(config.nodes[name]?.taints ?? [])])),
+    );
+}
+
+/** How many nodes can run Traefik at the least. Each runs at most one replica. */
+export function ingressCapacity(config: ClusterConfig): number {
+    const pools = autoscalingPools(config).filter(({ taints }) => acceptsPods(taints));
+    return pools.reduce((sum, { min }) => sum + min, ingressNodes(config).length);
+}

@@ -1,0 +1,62 @@
+import { didYouMean, repeated } from "../../base/names";
+import { builtInAddons, orderedEntries } from "../addons";
+import type { ClusterConfig } from "../clusterConfig";
+
+/** The keys whose values a preview shows, although users may expect them to hold secrets. */
+export const publicAddonKeys = ["charts", "manifests", "traefik"] as const;
+
+export function secretInPublicKey(key: (typeof publicAddonKeys)[number]): string {
+    const advice = key === "traefik" ? "use plain values" : "move the secret to addonSecrets (docs/charts.md#secrets)";
+    return `${key}: contains a secret, but previews and the state show this key in plain text; ${advice}`;
+}
+
+/** Checks the names and the order of `manifests` and `charts`, and their secrets. */
+export function addonRules(config: ClusterConfig): string[] {
+    const builtIn: readonly string[] = builtInAddons(config);
+    const entries = (["manifests", "charts"] as const).flatMap((key) =>
+        (config[key] ?? []).map((entry) => ({ key, ...entry })),
+    );
+    const names = entries.map(({ name }) => name);
+    const known = [...names, ...builtIn];
+    const ordered = orderedEntries(config).map(({ name }) => name);
+    const problems = entries.flatMap(({ key, name, after, values }) =>
+        [
+            ...(repeated(names).includes(name) ? ["another entry has this name; rename one"] : []),
+            ...(builtIn.includes(name) || (name === "cilium" && config.cni === "cilium")
+                ? ["a built-in addon with this name is on; turn it off, or rename the entry"]
+                : []),
+            ...after
+                .filter((each) => !known.includes(each))
+                .map(
+                    (each) =>
+                        `after: ${each} is not an entry, nor an addon that is on; ${didYouMean(each, known, `use one of ${known.join(", ")}`)}`,
+                ),
+            ...(ordered.includes(name)
+                ? []
+                : [`after: ${after.join(", ")} leads to a cycle; remove one of the references`]),
+            ...Object.keys(values)
+                .filter(
+                    (field) =>
+                        /^\w+(\.\w+)+$/.test(field) &&
+                        typeof values[field] !== "object" &&
+                        !String(values[field]).includes("\n"),
+                )
+                .map((field) => `values: ${field}: dotted names work only with helm --set; nest the names instead`),
+        ].map((problem) => `${key}: ${name}: ${problem}`),
+    );
+    return [...new Set(problems), ...secretRules(config, names)];
+}
+
+function secretRules({ addonSecrets = {}, manifests = [] }: ClusterConfig, names: readonly string[]): string[] {
+    return Object.entries(addonSecrets).flatMap(([name, secrets]) => {
+        if (!names.includes(name)) {
+            return [
+                `addonSecrets: ${name} is not an entry of charts or manifests; ${didYouMean(name, names, "remove it")}`,
+            ];
+        }
+        const nested = manifests.some((entry) => entry.name === name)
+            ? Object.keys(secrets).filter((key) => typeof secrets[key] === "object")
+            : [];
+        return nested.map((key) => `addonSecrets: ${name}: ${key} is not text, which a manifest needs`);
+    });
+}

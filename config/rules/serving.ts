@@ -1,0 +1,98 @@
+import { IPv4 } from "ipaddr.js";
+import { haproxyMaxConnections, ingressNodePorts } from "../../base/ports";
+import { ingressCapacity, traefikOf } from "../addons";
+import type { ClusterConfig } from "../clusterConfig";
+import { boundsOf } from "../values/addressRanges";
+
+/** How many of HAProxy's connections the ingress ports must leave for the API. */
+const apiConnections = 2000;
+
+/** Flags that the Service, the probes and the load balancer rely on. */
+const fixedFlags = /^(entrypoints\.(web|websecure|traefik)\.address|ping(\..*)?|configfile)$/i;
+
+export function ingressRules(config: ClusterConfig): string[] {
+    const settings = traefikOf(config);
+    if (settings === undefined) {
+        return config.traefik === undefined
+            ? []
+            : ["traefik: has no effect without ingress: traefik; set that, or leave it out"];
+    }
+    const { replicas = 1, flags, maxConnections } = settings;
+    const capacity = ingressCapacity(config);
+    return [
+        ...(capacity === 0 ? ["ingress: traefik needs a node without taints; add one, or remove a taint"] : []),
+        ...(capacity > 0 && replicas > capacity
+            ? [`traefik: replicas: ${replicas} is more than one for each node without taints; use 1 to ${capacity}`]
+            : []),
+        ...Object.keys(flags)
+            .filter((name) => fixedFlags.test(name))
+            .map((name) => `traefik: flags: ${name} would cut Traefik off from the load balancer; leave it out`),
+        ...haproxyProblems(config, maxConnections),
+        ...nodePortProblems(config),
+    ];
+}
+
+function haproxyProblems(
+    { haproxy: { global = "", sections = "", frontend = "" } }: ClusterConfig,
+    perPort: number,
+): string[] {
+    const total = Number(/^\s*maxconn\s+(\d+)/m.exec(global)?.[1] ?? haproxyMaxConnections);
+    const needed = 2 * perPort + apiConnections;
+    const taken =
+        `${frontend}\n${sections}`.match(
+            /^[ \t]*(bind\s+\S*:(80|443)|(listen|frontend|backend)\s+ingress-https?)(?![^\s,])/gm,
+        ) ?? [];
+    return [
+        ...(needed > total
+            ? [
+                  `traefik: maxConnections: ${perPort} on two ports leaves the API fewer than ${apiConnections} of HAProxy's ${total} connections; lower it, or set haproxy: {global: maxconn ${needed}}`,
+              ]
+            : []),
+        ...taken.map(
+            (line) =>
+                `haproxy: "${line.trim()}" is already in the configuration for ingress: traefik; remove one of the two`,
+        ),
+    ];
+}
+
+function nodePortProblems({ apiServerExtraArgs }: ClusterConfig): string[] {
+    const range = String(apiServerExtraArgs["service-node-port-range"] ?? "");
+    const [, first, sign, second] = /^(\d+)([-+])(\d+)$/.exec(range) ?? [];
+    const last = Number(second) + (sign === "+" ? Number(first) : 0);
+    const ports = Object.values(ingressNodePorts);
+    return ports.some((port) => port < Number(first) || port > last)
+        ? [
+              `ingress: traefik needs the node ports ${ports.join(", ")}, but service-node-port-range is ${range}; widen that range`,
+          ]
+        : [];
+}
+
+/** Checks that `loadBalancerAddresses` overlap nothing. `used` has the platform's addresses and ranges, by description. */
+export function addressPoolRules(config: ClusterConfig, used: Readonly<Record<string, string | undefined>>): string[] {
+    const { loadBalancerAddresses: ranges = [] } = config;
+    return ranges.flatMap((range, index) => {
+        const { podSubnet, serviceSubnet, controlPlaneEndpoint } = config;
+        const others = [
+            ...Object.entries({
+                ...used,
+                podSubnet,
+                serviceSubnet,
+                controlPlaneEndpoint: controlPlaneEndpoint?.split(":")[0],
+            }),
+            ...ranges.slice(0, index).map((earlier) => ["an earlier entry", earlier] as const),
+        ];
+        const [first, last] = boundsOf(range);
+        const [what, value = ""] =
+            others.find(
+                ([, other = ""]) => isRange(other) && boundsOf(other)[0] <= last && first <= boundsOf(other)[1],
+            ) ?? [];
+        return what === undefined
+            ? []
+            : [`loadBalancerAddresses: ${range} overlaps ${what} (${value}); use addresses that nothing else has`];
+    });
+}
+
+/** Other rules report invalid values. */
+function isRange(text: string): boolean {
+    return IPv4.isValidCIDRFourPartDecimal(text) || text.split("-").every((end) => IPv4.isValidFourPartDecimal(end));
+}
