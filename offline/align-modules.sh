@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Raises each dependency that several modules share to the newest version among them, so that it is compiled only once.
 # With --check, only lists the older requirements.
-# The optional module never raises another module's version, since `npm start` would then have to recompile that module.
+# An optional module never raises another module's version, since `npm start` would then have to recompile that module.
 # Modules listed in unaligned.txt are ignored.
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/modules"
 export LC_ALL=C GOTOOLCHAIN=${GOTOOLCHAIN:-local} GOWORK=off GOFLAGS=-mod=mod
-optional=pulumi-kubernetes
+optional='^(pulumi-kubernetes$|local-path-|metallb-|gateway-conformance-)'
 
 main() {
   local older before="" module
@@ -37,7 +37,7 @@ older_requirements() {
     sed 's/ \(v[0-9.]*\)-/ \1~/' | # sorts pre-releases before their release
     sort --key 2,2 --key 3,3rV |
     awk -v optional="$optional" '$2 != path { path = $2; newest = "" }
-      newest == "" { if ($1 == optional) next; newest = $3 }
+      newest == "" { if ($1 ~ optional) next; newest = $3 }
       $3 != newest { version = newest; sub("~", "-", version); print $1, path "@" version }' |
     awk 'FILENAME != "-" { kept[$1] = kept[$1] " " $2; next }
       { count = split(kept[$1], starts); for (i = 1; i <= count; i++) if (index($2, starts[i]) == 1) next; print }' \

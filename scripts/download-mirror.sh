@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Fills the mirror from the official sites, or from another mirror named by BASE_URL. Prints the mirror's folder.
 # Usage: download-mirror.sh [--without-images] [KUBERNETES_VERSION]
+#        download-mirror.sh --addons    adds the software of the addons of $PULUMI_STACK, by default dev
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/mirror.sh
 source "$(dirname "${BASH_SOURCE[0]}")/mirror.sh"
@@ -14,12 +15,17 @@ fail() {
 
 main() {
   local images=yes origin=${BASE_URL:-official} software work
-  if [[ ${1:-} == --without-images ]]; then
+  arch=$(architecture)
+  if [[ ${1:-} == --addons ]]; then
+    software=${PULUMI_KUBEADM_SOFTWARE:-$(list_software "${PULUMI_STACK:-dev}" --addons)}
+    get_addons "$software"
+    printf '%s\n' "$MIRROR"
+    return
+  elif [[ ${1:-} == --without-images ]]; then
     images=no origin+=" without images"
     shift
   fi
-  arch=$(architecture)
-  software=${PULUMI_KUBEADM_SOFTWARE:-$(list_software "${1:-}")}
+  software=${PULUMI_KUBEADM_SOFTWARE:-$(list_software dev --kubernetes "${1:-}")}
   kubernetes=$(sed -n 's#^kubeadm dl.k8s.io/release/v\([^/]*\)/.*#\1#p' <<<"$software")
   mapfile -t work < <(missing "$software")
   if ((${#work[@]} > 0)) || ! mirror_is_complete "$kubernetes" "$arch" "$origin"; then
@@ -36,13 +42,47 @@ main() {
   printf '%s\n' "$MIRROR"
 }
 
-# list_software VERSION: prints the files and images to download, in the format of cli/setup/softwareList.ts. Used only
+# get_addons SOFTWARE: downloads only what is missing or outdated. Each item is published at once, so a failed run resumes.
+get_addons() {
+  local kind path sha256 line lines=() work=()
+  while read -r kind path sha256 _; do
+    if [[ -z $kind ]] || is_current "$kind" "$path" "$sha256"; then continue; fi
+    lines+=("$kind $path $sha256 -")
+    if [[ $kind == image ]]; then work+=("pull-${path##*/}"); else work+=("download-$kind"); fi
+  done <<<"$1"
+  ((${#work[@]} > 0)) || return 0
+  planned "${work[@]}"
+  lock_cache
+  folder=$MIRROR/.downloads-addons
+  rm -rf "$folder"
+  for line in "${lines[@]}"; do
+    get_files "$line"
+    get_images "$line"
+    publish_mirror addons "$arch" "$origin" "$folder"
+  done
+}
+
+# is_current KIND PATH SHA256: whether the mirror has this item of an addon. An offline build counts only if BASE_URL has the same.
+is_current() {
+  local path=$2 found
+  [[ $1 != image ]] || path=images/$2.tar
+  found=$(checksum_in_mirror "$path")
+  [[ -n $found ]] || return 1
+  if [[ $found == "$3" ]] || { [[ $1 == image ]] && ! is_offline_build "$path"; }; then return 0; fi
+  [[ -n ${BASE_URL:-} && $1 != addon-* && $found == "$(checksum_at_base "$path")" ]]
+}
+
+checksum_at_base() {
+  fetch SHA256SUMS | awk -v path="$1" '$2 == path { print $1 }'
+}
+
+# list_software STACK FLAG...: prints what to download, in the format of cli/setup/softwareList.ts. Used only
 # if this script is run directly; the CLI passes the list in PULUMI_KUBEADM_SOFTWARE.
 list_software() {
   local root project=.
   root=$(dirname "${BASH_SOURCE[0]}")/..
   [[ ! -e $root/Pulumi.yaml ]] || project=$root
-  node "$root/cli/bin.js" --cwd "$project" --stack dev prepare --list-software "$arch" --kubernetes "$1"
+  node "$root/cli/bin.js" --cwd "$project" --stack "$1" prepare --list-software "$arch" "${@:2}"
 }
 
 architecture() {
@@ -77,9 +117,10 @@ get_files() {
 
 # download TASK PATH SHA256 CHECKSUM_FILE: downloads one file into $folder, unless a verified copy exists.
 download() {
-  local file=$folder/$2 expected=$3
-  if [[ -n ${BASE_URL:-} ]]; then
-    expected=$(fetch SHA256SUMS | awk -v path="$2" '$2 == path { print $1 }')
+  local file=$folder/$2 expected=$3 url=${BASE_URL:-https:/}/$2
+  # Another mirror may have its own builds of programs, but charts and manifests must match their pins.
+  if [[ -n ${BASE_URL:-} && $1 != download-addon-* ]]; then
+    expected=$(checksum_at_base "$2")
   elif [[ $expected == - ]]; then
     expected=$(fetch "$4" | awk -v file="${2##*/}" 'NF == 1 || $2 == file || $2 == "*" file { print $1; exit }')
   fi
@@ -94,8 +135,13 @@ download() {
     progress "$1" 100
     return
   fi
-  download_with_progress "$1" "${BASE_URL:-https:/}/$2" "$file" || fail_download "${BASE_URL:-https:/}/$2"
-  matches "$file" "$expected" || fail_checksum "${BASE_URL:-https:/}/$2"
+  if ! download_with_progress "$1" "$url" "$file"; then
+    [[ $1 == download-addon-* ]] || fail_download "$url"
+    fail "$url could not be downloaded; check the URL, then run the same command again"
+  elif ! matches "$file" "$expected"; then
+    [[ $1 == download-addon-* ]] || fail_checksum "$url"
+    fail "$url is not used: its sha256 is $(sha256sum <"$file" | head --bytes 64), but $expected is pinned"
+  fi
 }
 
 fetch() {
@@ -106,7 +152,7 @@ matches() { sha256sum --check --status <<<"$2  $1" 2>/dev/null; }
 
 # Downloads images as files from a mirror, or pulls them with Docker from the official registries.
 get_images() {
-  local kind name file
+  local kind name file registry
   while read -r kind name _; do
     [[ $kind == image ]] || continue
     if [[ -n ${BASE_URL:-} ]]; then
@@ -114,8 +160,9 @@ get_images() {
       continue
     fi
     progress "pull-${name##*/}" by-time "pulling $name"
+    registry=${name%%/*}
     docker pull --quiet "$name" >/dev/null ||
-      fail "$name could not be pulled; check that \"docker pull $name\" works, then run the same command again"
+      fail "$name could not be pulled from ${registry/#docker.io/Docker Hub}; check that \"docker pull $name\" works, then run the same command again"
     file=$folder/images/$name.tar
     mkdir -p "${file%/*}"
     docker save --output "$file" "$name"

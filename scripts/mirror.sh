@@ -30,3 +30,16 @@ publish_mirror() {
   done
   printf '%s\n' "$3" >"$complete"
 }
+
+# checksum_in_mirror PATH: prints the file's entry in SHA256SUMS, or nothing if the file or its entry is missing.
+checksum_in_mirror() {
+  [[ ! -e $MIRROR/$1 || ! -e $MIRROR/SHA256SUMS ]] || awk -v path="$1" '$2 == path { print $1 }' "$MIRROR/SHA256SUMS"
+}
+
+# offline/build-addon.sh adds this empty file to its image archives, so that the mark survives a copy to another mirror.
+OFFLINE_MARK=offline-build
+
+# is_offline_build PATH: whether this file of the mirror is an addon's image that was built offline.
+is_offline_build() {
+  [[ $1 == images/* ]] && tar --list --file "$MIRROR/$1" "$OFFLINE_MARK" >/dev/null 2>&1
+}

@@ -23,6 +23,11 @@ const costs = new Map<string, Row>([
     ["flannel", [50, 60, 800]],
     ["pulumi-kubernetes", [150, 45, 600]],
     ["conformance", [240, 10, 1500]],
+    ["traefik", [20, 90, 900]],
+    ["helm", [5, 15, 150]],
+    ["local-path", [15, 5, 200]],
+    ["busybox", [10, 10, 10]],
+    ["metallb", [100, 20, 700]],
     ["base", [15, 10, 30]],
     ["images", [15, 0, 500]],
     ["archives", [10, 0, 300]],
@@ -36,6 +41,9 @@ const costs = new Map<string, Row>([
     ["download-runc", [2, 12, 12]],
     ["download-cni", [9, 55, 55]],
     ["download-etcd", [4, 25, 25]],
+    ["download-helm", [4, 20, 20]],
+    ["download-addon", [1, 1, 1]],
+    ["pull-traefik", [12, 55, 400]],
     ["pull", [5, 20, 60]],
     // Building the machines' Docker image, filling their shared image store, and the first `pulumi up`.
     ["machine", [35, 90, 400]],
@@ -43,9 +51,9 @@ const costs = new Map<string, Row>([
     ["cluster", [90, 0, 1500]],
 ]);
 
-/** The total cost of tasks. A task's name is a name in the table, optionally with a suffix such as "-1.37.1". */
+/** The total cost of tasks. A task has a name of the table, optionally with a suffix such as "-1.37.1" or ":v3". */
 export function costOf(work: readonly string[]): Cost {
-    const rows = work.map(rowOf);
+    const rows = work.map((task) => rowOf(task.replace(/:.*/, "")));
     const sum = (column: 0 | 1 | 2): number => rows.reduce((total, row) => total + row[column], 0);
     return { seconds: sum(0), downloadMegabytes: sum(1), diskMegabytes: sum(2) };
 }

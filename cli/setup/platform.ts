@@ -1,6 +1,7 @@
 import { messageOf } from "../../config/values/readers";
 import { isOnPath } from "../stack/pulumiHome";
 import type { StackSummary } from "../stack/summary";
+import { addonSetup } from "./addons";
 import { ensureDocker } from "./docker";
 import { planScript, runScript, type ScriptCall, type ScriptPlan } from "./script";
 import { softwareList, versionOrDefault } from "./softwareList";
@@ -21,16 +22,24 @@ export async function preparePlatform(source: Source, summary: StackSummary): Pr
         await runScript({ path: "scripts/install-packages.sh", args: ["openssh-client"] });
     }
     if (needsLocalMachines(summary)) {
+        const { calls, problems } = addonSetup(source, summary);
+        if (problems.length > 0) {
+            throw new Error(problems.join("\n"));
+        }
         await ensureDocker();
-        await prepareMachines(source, [summary.kubernetesVersion]);
+        await prepareMachines(source, [summary.kubernetesVersion], calls);
     }
 }
 
-/** Adds these Kubernetes versions to the local mirror and builds the machine image, for machines created afterwards. */
-export async function prepareMachines(source: Source, versions: readonly string[]): Promise<void> {
+/** Adds these Kubernetes versions and addons to the local mirror and builds the machine image, for new machines. */
+export async function prepareMachines(
+    source: Source,
+    versions: readonly string[],
+    addons: readonly ScriptCall[] = [],
+): Promise<void> {
     requireLocalSupport();
-    for (const version of versions) {
-        await runScript(fillMirror(source, version));
+    for (const call of [...versions.map((version) => fillMirror(source, version)), ...addons]) {
+        await runScript(call);
     }
     // Destroying another stack may have stopped Docker in the meantime.
     await ensureDocker();
@@ -43,7 +52,12 @@ export async function planPlatform(source: Source, summary: StackSummary): Promi
         return [];
     }
     requireLocalSupport();
-    return Promise.all([planMirror(source, summary.kubernetesVersion), planScript(machineImage)]);
+    const { calls, problems } = addonSetup(source, summary);
+    const plans = await Promise.all([
+        planMirror(source, summary.kubernetesVersion),
+        ...[...calls, machineImage].map(planScript),
+    ]);
+    return [...plans, { work: [], problems }];
 }
 
 /**

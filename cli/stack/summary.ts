@@ -14,6 +14,8 @@ export interface StackSummary {
     readonly kubernetesVersion: string;
     /** The value of the config key `mirror`. */
     readonly mirror: string;
+    /** The stack file's values by key, not validated. */
+    readonly values: Readonly<Record<string, unknown>>;
     readonly resources: number;
     readonly protectedResources: string;
     readonly encryptedKeys: string;
@@ -51,6 +53,7 @@ export function summarize(fileText: string | undefined, { resources, secretsProv
         clusterName: facts?.clusterName ?? configured("clusterName"),
         kubernetesVersion: bareVersion(configured("kubernetesVersion")) || (facts?.kubernetesVersion ?? ""),
         mirror: configured("mirror"),
+        values: Object.fromEntries(entries.map(([key, value]) => [stripProjectPrefix(key, projectName) ?? key, value])),
         resources: resources.length,
         protectedResources: resources
             .flatMap(({ urn, protect }) => (protect === true ? urn.split("::").slice(-1) : []))

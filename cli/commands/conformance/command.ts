@@ -1,3 +1,4 @@
+import { Option } from "commander";
 import { addSourceOptions } from "../../setup/sourceOptions";
 import type { CommandDefinition } from "../../stack/command";
 
@@ -9,6 +10,7 @@ export const conformanceCommand: CommandDefinition = {
     examples: [
         ["--yes", "Run all specs that have not passed yet"],
         ["--yes --only sig-network", "Run the networking specs"],
+        ["--gateway", "Run the core HTTP tests of Gateway API"],
     ],
     exitCodes: { 0: "all specs passed", 1: "a spec failed or has not run", 2: "the suite did not run" },
     errorCode: 2,
@@ -19,10 +21,19 @@ export const conformanceCommand: CommandDefinition = {
             .option("--parallel <number>", "specs to run at a time", "4")
             .option("--only <text>", "run only the specs whose names contain this text")
             .option("--anew", "discard earlier results", false)
-            .option("--whole", "run all specs serially, as certification requires; discards earlier results", false);
+            .option("--whole", "run all specs serially, as certification requires; discards earlier results", false)
+            .addOption(
+                new Option("--gateway", "run Gateway API's core HTTP tests instead; needs Go").conflicts([
+                    "whole",
+                    "parallel",
+                ]),
+            );
         addSourceOptions(command);
     },
     async run(stack, command) {
+        if (command.getOptionValue("gateway") === true) {
+            return (await import("./gateway.js")).runGatewayConformance(stack, command.opts());
+        }
         return (await import("./main.js")).runConformance(stack, command.opts());
     },
 };

@@ -21,17 +21,30 @@ export async function serveStandIns(
     nodes: readonly DescribedMachine[],
     signal: AbortSignal,
 ): Promise<Record<string, string>> {
+    const registry = await serveImages(programs, nodes, signal);
+    if (registry === undefined) {
+        return {};
+    }
+    const list = join(folder, "registries.yaml");
+    writeFileSync(list, `promoterE2eRegistry: ${registry}\n`);
+    return { KUBE_TEST_REPO_LIST: list };
+}
+
+/** Serves the images that were built with a suite, if any. Returns the prefix of their names on the nodes. */
+export async function serveImages(
+    programs: string,
+    nodes: readonly DescribedMachine[],
+    signal: AbortSignal,
+): Promise<string | undefined> {
     const images = join(programs, "images");
     if (!existsSync(images)) {
-        return {};
+        return undefined;
     }
     const registry = registryOf(images).listen({ host: "127.0.0.1", port: 0, signal });
     await once(registry, "listening");
     const { port } = registry.address() as AddressInfo;
     await pMap(nodes, (node) => forward(node, port, signal), { concurrency: machinesAtOnce });
-    const list = join(folder, "registries.yaml");
-    writeFileSync(list, `promoterE2eRegistry: ${onNode}/${basename(programs)}\n`);
-    return { KUBE_TEST_REPO_LIST: list };
+    return `${onNode}/${basename(programs)}`;
 }
 
 /**

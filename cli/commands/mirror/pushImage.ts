@@ -1,5 +1,7 @@
 import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { traefikImage } from "../../../base/addonSoftware";
+import { capture } from "../../stack/process";
 import { checksumFile } from "../../../components/mirror/checksums";
 import { isIntact } from "./fillFolder";
 import type { NeededImage } from "../../../components/mirror/needs";
@@ -22,6 +24,11 @@ export async function pushImage(
     const { api, ca, login } = registry;
     await withFolder(async (folder) => {
         const archive = from === undefined ? undefined : linkArchive(from, image, folder);
+        if (archive !== undefined && image.name === traefikImage && (await isOfflineBuild(archive))) {
+            throw new Error(
+                "the archive is an offline build of an older Traefik, which lacks security fixes; replace it with scripts/download-mirror.sh --addons, or leave out --from",
+            );
+        }
         const args = copyArguments(image, registry, { archive, authfile });
         if (ca !== undefined) {
             writeFileSync(join(folder, "ca.crt"), ca);
@@ -59,6 +66,15 @@ export function copyArguments(
 /** The registry's host. A name without a dot gets an explicit port, or skopeo would read it as a Docker Hub account. */
 function hostOf({ host, protocol }: URL): string {
     return /[.:]/.test(host) ? host : `${host}:${protocol === "https:" ? 443 : 80}`;
+}
+
+/** Whether offline/build-addon.sh has marked the archive. */
+async function isOfflineBuild(archive: string): Promise<boolean> {
+    const { exitCode, stdout, stderr } = await capture("tar", ["-tf", archive]);
+    if (exitCode !== 0) {
+        throw new Error(`the archive cannot be read: ${stderr.trim()}`);
+    }
+    return stdout.split("\n").includes("offline-build");
 }
 
 /** Verifies an image archive and returns a symlink to it. skopeo would cut the real path at the colon in its name. */

@@ -23,6 +23,7 @@ export const prepareCommand: CommandDefinition = {
             .argument("[program...]", "the program and its arguments, after --")
             .option("--kubernetes <version...>", "also fetch these Kubernetes versions for local clusters")
             .option("--plugins-on-path", "put the plugins of an offline build on PATH")
+            .option("--addons", "with --list-software, list the software of the stack's addons instead")
             .addOption(
                 new Option(
                     "--list-software <architecture>",

@@ -1,4 +1,5 @@
 import type { Architecture } from "../../../base/software";
+import { addonList } from "../../setup/addons";
 import { planWork } from "../../setup/plan";
 import { prepareMachines, preparePlatform } from "../../setup/platform";
 import { withProgress } from "../../setup/progress";
@@ -14,6 +15,7 @@ import type { Stack } from "../../stack/stack";
 export interface PrepareOptions extends SourceOptions {
     readonly kubernetes?: readonly string[];
     readonly pluginsOnPath?: true;
+    readonly addons?: true;
     readonly listSoftware?: Architecture;
 }
 
@@ -25,7 +27,11 @@ export async function prepare(
 ): Promise<number> {
     const { kubernetes = [], listSoftware } = options;
     if (listSoftware !== undefined) {
-        console.log(softwareList(kubernetes[0] ?? "", listSoftware));
+        console.log(
+            options.addons
+                ? addonList(readSummary(stack, ""), listSoftware)
+                : softwareList(kubernetes[0] ?? "", listSoftware),
+        );
         return 0;
     }
     const summary = readSummary(stack, "");

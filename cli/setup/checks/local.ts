@@ -21,6 +21,8 @@ export async function localFindings(
         ...(own.length > 0 && !hasState ? [unrecordedMachines(cluster, own)] : []),
         ...(await portFindings("localApiPort", config, running, cluster)),
         ...(await portFindings("localSshPort", config, running, cluster)),
+        ...(config.ingress === "traefik" ? await portFindings("localHttpPort", config, running, cluster) : []),
+        ...(config.ingress === "traefik" ? await portFindings("localHttpsPort", config, running, cluster) : []),
         ...subnetFindings(config.localSubnet, {
             ofDocker: otherNetworks(cluster),
             routes: routes(),
@@ -45,7 +47,7 @@ function unrecordedMachines(cluster: string, own: readonly Container[]): Finding
 }
 
 async function portFindings(
-    key: "localApiPort" | "localSshPort",
+    key: "localApiPort" | "localSshPort" | "localHttpPort" | "localHttpsPort",
     { [key]: port }: ClusterConfig,
     running: readonly Container[],
     cluster: string,

@@ -9,7 +9,12 @@ describe("pulumi-kubeadm prepare", () => {
         folder = scriptFolder();
         folder.stub("ssh-agent", "");
         folder.stub("docker", "");
-        for (const script of ["offline/build-toolchain.sh", "offline/build-mirror.sh", "scripts/machine-image.sh"]) {
+        for (const script of [
+            "offline/build-toolchain.sh",
+            "offline/build-mirror.sh",
+            "offline/build-addon.sh",
+            "scripts/machine-image.sh",
+        ]) {
             const record = `[[ -n $ONLY_PLAN ]] || echo "ran ${script} $*" >>"$FOLDER/calls"`;
             folder.write(script, `${record}\necho "$FOLDER/built/bin"\n`);
         }
@@ -38,6 +43,20 @@ describe("pulumi-kubeadm prepare", () => {
         assert.equal(run.status, 0, run.stderr);
         assert.deepEqual(folder.calls("ran offline/build-mirror.sh "), [defaultKubernetes, "1.36.4"]);
         assert.match(folder.calls("npx ").join(), /^mocha --no-config .* test\/e2e\/scenarios\/dayTwo\/upgrade\.ts$/);
+    });
+
+    it("builds the stack's addons before the machines' image store, and lists their software", () => {
+        folder.write("Pulumi.dev.yaml", "config: { ingress: traefik }\n");
+
+        const run = folder.bash(
+            "pulumi-kubeadm prepare --offline; pulumi-kubeadm prepare --list-software amd64 --addons",
+        );
+
+        assert.deepEqual(folder.calls("ran ").slice(-2), [
+            "offline/build-addon.sh traefik",
+            "scripts/machine-image.sh ",
+        ]);
+        assert.match(run.stdout, /^image docker.io\/library\/traefik:\S+\n$/);
     });
 
     it("does not run the program after a failed build", () => {

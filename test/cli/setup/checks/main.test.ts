@@ -58,6 +58,17 @@ describe("the checks before an update", () => {
         server.close();
     });
 
+    it("check the ingress ports only if ingress is on", async () => {
+        sandbox.write(".state/dev/backend/.pulumi/stacks/pulumi-kubeadm/dev.json", "{}");
+        const own = "load-balancer\tpulumi-kubeadm-dev\t127.0.0.1:16443->6443/tcp\n";
+        sandbox.write("containers", `${own}shop\t\t127.0.0.1:18080->80/tcp, 0.0.0.0:18443->443/tcp\n`);
+        assert.equal(await check(), "");
+
+        sandbox.write("Pulumi.dev.yaml", "config: { ingress: traefik }\n");
+
+        await assert.rejects(check(), /localHttpPort: 18080 is already in use.*\n {2}localHttpsPort: 18443 is already/);
+    });
+
     it("find nothing wrong with the stack's own running cluster", async () => {
         sandbox.write(".state/dev/backend/.pulumi/stacks/pulumi-kubeadm/dev.json", "{}");
         sandbox.write(

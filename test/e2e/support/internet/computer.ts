@@ -14,6 +14,7 @@ const sites = [
     "cdn.dl.k8s.io",
     "github.com",
     "release-assets.githubusercontent.com",
+    "raw.githubusercontent.com",
     "registry.k8s.io",
     "ghcr.io",
     "registry-1.docker.io",

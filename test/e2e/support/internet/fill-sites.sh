@@ -16,6 +16,8 @@ main() {
   bin=$("$project/offline/build-toolchain.sh")
   pulumi_release "$bin"
   plugins "$(dirname "$bin")/plugins"
+  # The addons of Pulumi.dev.yaml.
+  "$project/offline/build-addon.sh" traefik local-path >/dev/null
   release_files
   images
 }
@@ -54,7 +56,7 @@ plugins() {
 
 release_files() {
   local file sums
-  (cd "$mirror" && find dl.k8s.io github.com -type f) | while read -r file; do
+  (cd "$mirror" && find dl.k8s.io github.com raw.githubusercontent.com -type f) | while read -r file; do
     mkdir -p "$folder/${file%/*}"
     ln --force "$mirror/$file" "$folder/$file" 2>/dev/null || cp "$mirror/$file" "$folder/$file"
     sums=$(cd "$mirror/${file%/*}" && sha256sum "${file##*/}")

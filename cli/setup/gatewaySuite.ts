@@ -1,0 +1,31 @@
+import { join } from "node:path";
+import { gatewayApiVersion } from "../../base/addonSoftware";
+import { packageRoot } from "../../base/packageRoot";
+import { cacheFolder } from "../stack/files";
+import { capture } from "../stack/process";
+import { isOnPath } from "../stack/pulumiHome";
+import { say } from "./progress";
+import { runScript } from "./script";
+import type { Source } from "./source";
+
+/**
+ * Builds Gateway API's conformance suite, of which upstream ships no binary, and returns its folder. Offline and on
+ * platform `local`, the folder also has the image of the echo server.
+ */
+export async function gatewaySuite({ mode }: Source, platform: string): Promise<string> {
+    if (!isOnPath("go")) {
+        throw new Error("--gateway builds the suite with Go, which is not on PATH; see https://go.dev/doc/install");
+    }
+    if (mode === "offline" || platform === "local") {
+        return runScript({ path: "offline/build-gateway-conformance.sh" });
+    }
+    const name = `gateway-conformance-${gatewayApiVersion}`;
+    const folder = join(cacheFolder(), "online", name);
+    say("building Gateway API's conformance suite; the first build takes a few minutes");
+    const args = ["-C", join(packageRoot, "offline", "modules", name), "build", "-buildvcs=false", "-o", `${folder}/`];
+    const { exitCode } = await capture("go", args, { env: { GOWORK: "off", CGO_ENABLED: "0" }, showsErrors: true });
+    if (exitCode !== 0) {
+        throw new Error("Gateway API's conformance suite could not be built; see Go's error above");
+    }
+    return folder;
+}

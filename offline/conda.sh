@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# Sourced by the builds: a step that takes one program from a pinned package of conda-forge.
+# shellcheck disable=SC2154 # Variables of go.sh and of the build.
+
+# conda_step PROGRAM PACKAGE=VERSION=BUILD SHA256: product_of[PROGRAM] is then the folder of the program.
+conda_step() {
+  [[ $arch == amd64 ]] ||
+    fail "$1 is available offline only for amd64, not $arch; use --online, or remove the key that needs it (ingress or charts)"
+  command -v micromamba >/dev/null || need_packages unzip zstd
+  product_of[$1]=$products/$1-${3:0:12}
+  step "$1 from conda-forge" "${product_of[$1]}" conda_program "$@"
+}
+
+conda_program() {
+  local url=https://conda.anaconda.org/conda-forge/linux-64/${2//=/-}.conda
+  if command -v micromamba >/dev/null; then
+    micromamba create --yes --no-deps --override-channels --channel conda-forge --prefix "$PWD/package" "$2"
+    grep --quiet "$3" package/conda-meta/*.json || fail "$url does not have the pinned checksum $3"
+  else
+    mkdir package
+    curl --fail --silent --show-error --location --retry 3 --connect-timeout 10 --speed-limit 1000 --speed-time 20 \
+      --output package/archive "$url"
+    sha256sum --check --status <<<"$3  package/archive" || fail "$url does not have the pinned checksum $3"
+    unzip -p package/archive 'pkg-*.tar.zst' | tar --extract --zstd --directory package "bin/$1"
+  fi
+  install "package/bin/$1" "$1"
+  rm -rf package
+}

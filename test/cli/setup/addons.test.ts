@@ -1,0 +1,112 @@
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { traefikImage } from "../../../base/addonSoftware";
+import { packageRoot } from "../../../base/packageRoot";
+import { addonSetup } from "../../../cli/setup/addons";
+import { costOf } from "../../../cli/setup/costs";
+import { preparePlatform } from "../../../cli/setup/platform";
+import { planScript } from "../../../cli/setup/script";
+import type { SourceMode } from "../../../cli/setup/source";
+import { capture } from "../../../cli/stack/process";
+import { Sandbox } from "./sandbox";
+
+const sha256 = (text: string) => createHash("sha256").update(text).digest("hex");
+const manifest = (text: string) =>
+    `manifests: [{name: a, url: "https://example.com/a.yaml", sha256: ${sha256(text)}, images: ["app:1"]}]`;
+const app = "docker.io/library/app:1";
+
+describe("the software of addons", () => {
+    const sandbox = new Sandbox();
+    const setup = (mode: SourceMode, config: string) => {
+        sandbox.write("Pulumi.dev.yaml", `config: {${config}}\n`);
+        return addonSetup({ mode, reason: "" }, sandbox.summary);
+    };
+
+    beforeEach(() => {
+        sandbox.stub("docker", '[[ $1 != save ]] || echo official >"$3"');
+        sandbox.stub("curl", 'cp "$FOLDER/served" "${*: -2:1}"');
+        sandbox.stub("ssh-agent", "");
+    });
+
+    it("is left out if keys are absent, off or invalid", () => {
+        for (const config of [
+            "",
+            "ingress: none, gatewayApi: false",
+            "ingress: [1], charts: 7, storage: {secure: x}",
+        ]) {
+            assert.deepEqual(setup("offline", config), { calls: [], problems: [] });
+            assert.deepEqual(setup("online", config), { calls: [], problems: [] });
+        }
+    });
+
+    describe("offline", () => {
+        for (const [config, names] of [
+            ["pulumi-kubeadm:ingress: traefik, storage: local-path", ["local-path", "traefik"]],
+            ["gatewayApi: true, loadBalancerAddresses: [172.30.0.200]", ["gateway-api", "metallb"]],
+            ["charts: [{name: a, file: a.tgz}]", ["helm"]],
+            ["ingress: traefik, traefik: {image: 'traefik:v9'}", undefined],
+        ] as const) {
+            it(`is chosen for ${config}`, () => {
+                assert.deepEqual(setup("offline", config).calls[0]?.args, names);
+            });
+        }
+
+        it("gives one problem for all that cannot be built, before Docker is used", async () => {
+            assert.equal(setup("offline", manifest("one")).problems.length, 1);
+            await assert.rejects(
+                preparePlatform({ mode: "offline", reason: "" }, sandbox.summary),
+                /lacks https:\/\/example.com\/a.yaml, the image docker.io\/library\/app:1, which cannot be built/,
+            );
+            assert.deepEqual(sandbox.calls("docker"), []);
+        });
+    });
+
+    describe("online", () => {
+        const call = (config: string) => setup("online", config).calls[0] ?? assert.fail("nothing to download");
+        const download = (config: string, served = "") => {
+            const { path, args = [], env = {} } = call(config);
+            sandbox.write("served", served);
+            return capture("bash", [join(packageRoot, path), ...args], { env });
+        };
+        const inMirror = (path: string) => join(sandbox.path, "cache", "mirror", path);
+
+        it("is planned and fetched only if it is new or has another checksum", async () => {
+            const changed = `${manifest("two")}, ingress: traefik`;
+            await download(manifest("one"), "one");
+            const { work } = await planScript(call(changed));
+            assert.equal(costOf(work).downloadMegabytes, 56);
+            assert.match(setup("offline", changed).problems.join(), /a.yaml with sha256 /);
+
+            await download(changed, "two");
+
+            assert.equal(readFileSync(inMirror("example.com/a.yaml"), "utf8"), "two");
+            assert.deepEqual(
+                sandbox.calls("docker").filter((each) => each.startsWith("pull")),
+                [app, traefikImage].map((image) => `pull --quiet ${image}`),
+            );
+            assert.deepEqual(await planScript(call(changed)), { work: [], problems: [] });
+            assert.deepEqual(setup("offline", changed).problems, []);
+        });
+
+        it("must match its pin", async () => {
+            const { exitCode, stderr } = await download(manifest("one"), "two");
+
+            assert.equal(exitCode, 1);
+            assert.ok(stderr.includes(`its sha256 is ${sha256("two")}, but ${sha256("one")} is pinned`), stderr);
+        });
+
+        it("replaces an offline build", async () => {
+            const archive = inMirror(`images/${traefikImage}.tar`);
+            await download("ingress: traefik");
+            sandbox.write("offline-build", "");
+            execFileSync("tar", ["-cf", archive, "-C", sandbox.path, "offline-build"]);
+
+            await download("ingress: traefik");
+
+            assert.equal(readFileSync(archive, "utf8"), "official\n");
+        });
+    });
+});
