@@ -55,7 +55,7 @@ describe("the keys of the configuration", () => {
 });
 
 describe("Pulumi.dev.yaml", () => {
-    it("is a cluster of 3 control planes and 2 workers on this computer", () => {
+    it("is a cluster of 3 control planes and 2 workers on this computer, with ingress and storage", () => {
         const { config } = parse(textOf("Pulumi.dev.yaml")) as { readonly config: Readonly<Record<string, unknown>> };
         const own = Object.entries(config).map(([key, value]): [string, unknown] => [
             key.replace("pulumi-kubeadm:", ""),
@@ -64,7 +64,7 @@ describe("Pulumi.dev.yaml", () => {
 
         assert.deepEqual(
             parseConfig(platforms, "dev", textsOf(Object.fromEntries(own))),
-            parseConfig(platforms, "dev", {}),
+            parseConfig(platforms, "dev", { ingress: "traefik", storage: "local-path" }),
         );
     });
 });

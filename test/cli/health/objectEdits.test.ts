@@ -6,6 +6,10 @@ import { editedBy } from "../../support/diagnosis";
 const object = objectOf(stubOf("Deployment", "a"), "apply");
 
 describe("edits of an object", () => {
+    it("exclude all fields of an object that allows edits", () => {
+        assert.deepEqual(editsOf({ ...object, allowsEdits: true }, editedBy("kubectl", "spec.a")), []);
+    });
+
     for (const [manager, editor, field, isEdit] of [
         ["kubeadm", "kubectl", "data.Corefile", true],
         ["kubeadm", "kubeadm", "data.Corefile", false],
@@ -15,7 +19,6 @@ describe("edits of an object", () => {
         ["kubeadm", "kubectl", "spec.template.metadata.annotations.restartedAt", false],
         ["kubeadm", "controller", "status.replicas", false],
         ["kubeadm", "controller", "data.jws-kubeconfig-abc", false],
-        ["helm", "kubectl", "spec.replicas", false],
     ] as const) {
         it(`${isEdit ? "include" : "exclude"} ${field} by ${editor} in an object of ${manager}`, () => {
             const edits = editsOf({ ...object, manager }, editedBy(editor, field));

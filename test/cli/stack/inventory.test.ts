@@ -19,6 +19,34 @@ function addon(name: string, manifest: string, parent = "") {
 }
 
 describe("inventoryOf", () => {
+    it("lists the objects that a release's step has printed, except Jobs", () => {
+        const resource = (type: string, name: string) => ({ type, urn: `urn:pulumi:prod::shop::${type}::${name}` });
+        const component = { ...resource("kubeadm:index:Addon", "addon-app"), inputs: { builtIn: true } };
+        const stdout = JSON.stringify(
+            ["Deployment", "Secret", "Job"].map((kind) => ({
+                object: { apiVersion: "v1", kind, metadata: { name: "a" } },
+                path: `/${kind}`,
+            })),
+        );
+        const install = {
+            ...resource("command:local:Command", "addon-app-install"),
+            parent: component.urn,
+            outputs: { stdout } as unknown as ClusterOutputs,
+        };
+
+        const objects = inventoryOf(cluster, [component, install]).objects.filter(
+            ({ step }) => step === "addon-app-install",
+        );
+
+        assert.deepEqual(
+            objects.map(({ path, allowsEdits }) => [path, allowsEdits]),
+            [
+                ["/Deployment", false],
+                ["/Secret", true],
+            ],
+        );
+    });
+
     it("finds the steps, labels and taints among the program's resources", async () => {
         const engine = await mockCluster({
             nodes: { "worker-1": { labels: { disk: "ssd" }, taints: ["a=b:NoSchedule"] } },

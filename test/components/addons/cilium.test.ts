@@ -13,7 +13,8 @@ describe("Cilium", () => {
 
         const addons = (await engine.resources()).filter(({ type }) => type === "kubeadm:index:Addon");
         assert.deepEqual(addons.map(({ name }) => name).sort(), ["cilium", "metrics-server"]);
-        assert.ok((await stepsBefore(engine, "worker-1-admit")).includes("cilium-install"));
+        const { urn } = await engine.resource("cilium-install");
+        assert.ok((await engine.resource("worker-1-admit")).options.dependsOn.includes(urn));
         assert.ok((await stepsBefore(engine, "cilium-rollout")).includes("worker-rollout"));
     });
 
@@ -28,7 +29,7 @@ describe("Cilium", () => {
 
         assert.deepEqual(
             paths.filter((site) => site.includes("helm")),
-            ["get.helm.sh", "helm.cilium.io", "get.helm.sh"],
+            ["get.helm.sh", "get.helm.sh", "helm.cilium.io"],
         );
     });
 

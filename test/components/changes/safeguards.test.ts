@@ -84,12 +84,17 @@ describe("compareHost", () => {
 });
 
 describe("configDigest", () => {
-    const digest = (texts: Record<string, string>): string =>
+    const digest = (texts: Record<string, string>, releases: object[] = []): string =>
         configDigest(
             parseConfig(platforms, "dev", { workerLabels: '{"a":"x","b":"y"}', ...texts }),
             { generations: {}, restore: neverRestored },
             "seed",
+            releases,
         );
+
+    it("changes with the content of a manifest file", () => {
+        assert.notEqual(digest({}, [{ objects: [1] }]), digest({}, [{ objects: [2] }]));
+    });
 
     for (const [texts, isSame] of [
         [{ workerLabels: '{"b":"y","a":"x"}' }, true],

@@ -23,6 +23,11 @@ describe("keepalivedConfig", () => {
         },
         { title: "has the address", given: {}, expected: ["virtual_ipaddress {", "10.0.0.10", "}"] },
         {
+            title: "also tracks HAProxy itself with ingress",
+            given: { hasIngress: true },
+            expected: ["track_script {", "serves", "runs", "}"],
+        },
+        {
             title: "shows the others that it belongs to them",
             given: {},
             expected: ["authentication {", "auth_type PASS", "auth_pass a1B2c3D4", "}"],

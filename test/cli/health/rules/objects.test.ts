@@ -7,10 +7,24 @@ const metadata = {};
 const proxy = { ...objectOf(stubOf("DaemonSet", "kube-proxy"), "settle"), manager: "kubeadm" } as const;
 const corefile = objectOf(stubOf("ConfigMap", "coredns"), "settle");
 const nodeDns = objectOf(stubOf("DaemonSet", "node-dns"), "dns");
+const app = { ...objectOf(stubOf("Deployment", "app"), "addon-app-install"), manager: "pulumi-kubeadm-addon" } as const;
 
 describe("the health rule for objects", () => {
     for (const [title, object, live, expected] of [
         ["accepts an intact object", proxy, { [proxy.path]: { metadata } }, /^$/],
+        ["reports a release without pods", app, { [app.path]: { metadata } }, /^wrong.*0 of 1 pods available/],
+        [
+            "restores a stopped built-in addon",
+            app,
+            { [app.path]: { metadata, spec: { replicas: 0 } } },
+            /^wrong.*step addon-app-install/,
+        ],
+        [
+            "accepts a user's entry that is scaled to 0",
+            { ...app, allowsEdits: true },
+            { [app.path]: { metadata, spec: { replicas: 0 } } },
+            /^$/,
+        ],
         ["restores a deleted object", proxy, {}, /^wrong.*is missing \[object \S+kube-proxy, step settle, step dns]$/],
         [
             "restores an edited object",
