@@ -30,12 +30,15 @@ export class ProgramStep extends local.Command {
     constructor(name: string, args: ProgramStepArgs, opts: pulumi.CustomResourceOptions) {
         const { server, run, triggers, reads, ...inputs } = args;
         const none = (): pulumi.Resource[] => [];
+        // Pulumi flattens this list. Given a bare promise, it would wrap all dependencies in an output, and search every
+        // object that they refer to for unknown values. That takes quadratic time in the number of workers.
+        const dependsOn = [resolveOutputs(reads).then(none, none)] as unknown as pulumi.Resource[];
         // Pulumi keeps its settings in the async context, which a socket's callbacks do not inherit.
         const handler = AsyncResource.bind((stop: AbortController) => whileEngineRuns(run, stop));
         super(
             name,
             { ...inputs, create: server.add(name, handler), triggers: [...triggers], addPreviousOutputInEnv: false },
-            pulumi.mergeOptions(opts, { dependsOn: resolveOutputs(reads).then(none, none) }),
+            pulumi.mergeOptions(opts, { dependsOn }),
         );
         this.desired = [triggers, inputs.stdin];
         const finish = (): void => {
