@@ -337,7 +337,13 @@ export const clusterKeys = {
     /** Installs the standard CRDs of Gateway API, and lets Traefik serve Gateways. See [Gateway API](apps.md#gateway-api). */
     gatewayApi: { type: "boolean", read: trueOrFalse, absent: "`false`", example: "true" },
     /** StorageClass for volumes on the nodes' own disks: `local-path` or `none`. See [volumes](apps.md#volumes). */
-    storage: { type: "text", read: oneOf(["local-path", "none"]), absent: "`none`", example: "local-path" },
+    storage: {
+        type: "text",
+        read: oneOf(["local-path", "none"]),
+        absent: "`none`",
+        example: "local-path",
+        setting: {},
+    },
     /**
      * Unused addresses, CIDRs or ranges in the nodes' network, which MetalLB gives to Services of type LoadBalancer. See
      * [LoadBalancer Services](apps.md#loadbalancer-services).

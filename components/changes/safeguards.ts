@@ -75,7 +75,8 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
     // Check the previous setting too, so that one `pulumi up` cannot both turn the protection off and delete nodes.
     const isProtected = config.deletionProtection || before.deletionProtection === true;
     throwAll("this change", isProtected ? unconfirmed(deletions, confirmations) : []);
-    if (config.storage === "local-path" && live?.api === "live" && !isRestored(before, after)) {
+    const hasLocalPath = [before, after].some(({ settings }) => settings.storage === "local-path");
+    if (hasLocalPath && live?.api === "live" && !isRestored(before, after)) {
         throwAll("this change", unconfirmed(found, confirmations, "storage"));
     }
     for (const line of live === undefined ? [] : warnings(live, found)) {

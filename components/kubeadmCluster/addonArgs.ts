@@ -2,18 +2,19 @@ import * as pulumi from "@pulumi/pulumi";
 import { throwAll } from "../../base/problems";
 import { addonKeys } from "../../config/addons";
 import { publicAddonKeys, secretInPublicKey } from "../../config/rules/addons";
+import { unknownKind } from "../addons/releases/userReleases";
 import type { KubeadmClusterArgs } from "./args";
 import { isMap } from "./values";
 
 const placeholder = "known-during-the-update.invalid";
-const placeholderManifest = `{apiVersion: v1, kind: Unknown, metadata: {name: ${placeholder}}}`;
+const placeholderManifest = `{apiVersion: v1, kind: ${unknownKind}, metadata: {name: ${placeholder}}}`;
 
 /** What stands in for an unknown value during a preview, by its path. */
 const placeholders: readonly (readonly [RegExp, unknown])[] = [
+    [/^addonSecrets(\.[^.]+)?$/, {}],
     [/^manifests\.\d+\.yaml$/, placeholderManifest],
-    [/^(charts\.\d+\.values|addonSecrets\.[^.]+|traefik\.flags)$/, { unknown: placeholder }],
+    [/^(charts\.\d+\.values|traefik\.flags)$/, { unknown: placeholder }],
     [/^(charts\.\d+\.values\.|addonSecrets\.|traefik\.(flags\.|address$))/, placeholder],
-    [/^addonSecrets$/, {}],
     [/^loadBalancerAddresses\.\d+$/, (path: string) => `0.1.0.${path.replace(/\D+/, "")}`],
 ];
 

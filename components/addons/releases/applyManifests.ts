@@ -4,7 +4,7 @@ import type { ClusterApi } from "./clusterApi";
 import { crdKind, groupKind, type KubernetesObject, namespaceObject, parseObjects, titleOf, without } from "./objects";
 import { foreignObjects, type ReleaseRecord, upgradedCrds } from "./ownership";
 import type { DefaultClass, ManifestRelease } from "./release";
-import { render } from "./render";
+import { refuseUnusedSecrets, render } from "./render";
 import { waitUntilReady } from "./waitUntilReady";
 
 /** Errors that end once a new CRD is served, or a new webhook runs. */
@@ -25,24 +25,25 @@ export async function applyManifests(
     const taken = [
         ...foreign.filter(({ kind }) => kind !== "Namespace"),
         ...(release.yieldsToOthers ? upgradedCrds(live, wanted) : []),
-    ].map(titleOf);
+    ];
     if (taken.length > 0 && release.yieldsToOthers) {
-        api.client.warn(`left as it is, because someone else has installed or upgraded ${taken[0] ?? ""}`);
+        api.client.warn(`left as it is, because someone else has installed or upgraded ${titlesOf(taken)}`);
         await api.saveRecord({ name, objects: [] });
         return [];
     }
     if (taken.length > 0) {
-        throw new Error(
-            `nothing was applied, because someone else has installed ${taken.slice(0, 5).join(", ")}${taken.length > 5 ? " and more" : ""}; ` +
-                `remove that installation, or remove ${name} from the configuration`,
-        );
+        throw new Error(`nothing was applied, because ${takeoverProblem(name, taken, records)}`);
     }
     const objects = without(wanted, foreign);
-    const record = { name, objects: [], ...records.find((each) => each.name === name), retainedKinds };
+    for (const namespace of without(wanted, objects).filter(({ metadata }) => metadata.labels !== undefined)) {
+        api.client.warn(`${titleOf(namespace)} exists already, so its labels were not applied`);
+    }
+    const before = records.find((each) => each.name === name);
+    const record = { name, objects: before?.objects ?? [], retainedKinds };
     const dropped = without(record.objects, objects);
     // A class that was deleted by hand is installed anew, and may become the default again.
     const hasClass = defaultClass === undefined || classes.some(({ metadata }) => metadata.name === defaultClass.name);
-    const isInstalled = record.isInstalled === true && hasClass;
+    const isInstalled = before?.isInstalled === true && hasClass;
     await api.saveRecord({ ...record, objects: [...objects, ...dropped], isInstalled });
     const first = objects.filter(({ kind }) => kind === "Namespace" || kind === crdKind);
     await apply(first, release, api);
@@ -53,10 +54,21 @@ export async function applyManifests(
     if (objects.some((object) => !api.served.has(groupKind(object)))) {
         await api.discover();
     }
-    await waitUntilReady(objects, release, api);
-    await api.prune(record, dropped);
-    await api.saveRecord({ ...record, objects, isInstalled: true });
+    const isReady = await waitUntilReady(objects, release, api);
+    await api.prune(record, isReady ? dropped : []);
+    await api.saveRecord({ ...record, objects: isReady ? objects : [...objects, ...dropped], isInstalled: true });
     return objects;
+}
+
+function titlesOf(objects: readonly KubernetesObject[]): string {
+    return `${objects.slice(0, 3).map(titleOf).join(", ")}${objects.length > 3 ? " and more" : ""}`;
+}
+
+function takeoverProblem(name: string, taken: readonly KubernetesObject[], records: readonly ReleaseRecord[]): string {
+    const owner = records.find((record) => record.name !== name && without(taken, record.objects).length === 0);
+    return owner === undefined
+        ? `someone else has installed ${titlesOf(taken)}; remove that installation, or remove ${name} from the configuration`
+        : `the entry ${owner.name} has ${titlesOf(taken)}; to move an object, remove it there in an update of its own`;
 }
 
 async function objectsOf(
@@ -69,6 +81,7 @@ async function objectsOf(
     if (given.length === 0) {
         throw new Error("the manifest has no objects");
     }
+    refuseUnusedSecrets(given, release.secrets);
     const hasOthers = classes.some(({ metadata }) => metadata.name !== defaultClass?.name);
     const hasNamespace = given.some(({ kind, metadata }) => kind === "Namespace" && metadata.name === namespace);
     const objects = render(

@@ -49,7 +49,7 @@ export async function removeChart(record: ReleaseRecord, namespace: string, api:
 }
 
 /** The Secrets in which Helm stores a release, oldest first. */
-async function revisionsOf(name: string, namespace: string, api: ClusterApi): Promise<KubernetesObject[]> {
+export async function revisionsOf(name: string, namespace: string, api: ClusterApi): Promise<KubernetesObject[]> {
     const secrets = await api.list("secrets", "--namespace", namespace, "--selector", `owner=helm,name=${name}`);
     const versionOf = ({ metadata }: KubernetesObject): number => Number(metadata.labels?.["version"]);
     return secrets.sort((one, other) => versionOf(one) - versionOf(other));

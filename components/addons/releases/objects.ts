@@ -32,7 +32,7 @@ export function parseObjects(given: string): KubernetesObject[] {
     return documents.flatMap((document, index) => {
         const [error] = document.errors;
         if (error !== undefined) {
-            throw new Error(describeYamlError(text, error));
+            throw new Error(describeYamlError(text, error).replace(/(:| \\).*(?= at line \d)/, ""));
         }
         return objectsIn(valueOf(document), `document ${index + 1}`);
     });
@@ -41,12 +41,21 @@ export function parseObjects(given: string): KubernetesObject[] {
 function valueOf(document: Document): unknown {
     visit(document, {
         Scalar(position, scalar) {
-            if (position !== "key" && scalar.type === "PLAIN" && scalar.tag === undefined) {
+            if (
+                position !== "key" &&
+                scalar.type === "PLAIN" &&
+                (scalar.tag === undefined || /:(int|float|bool|null)$/.test(scalar.tag))
+            ) {
+                delete scalar.tag;
                 scalar.value = plainValue(scalar);
             }
         },
     });
-    return document.toJS({ maxAliasCount: 10_000 });
+    try {
+        return document.toJS({ maxAliasCount: 10_000 });
+    } catch {
+        throw new Error("an alias cannot be resolved; write a value that begins with * in quotes");
+    }
 }
 
 /** Follows Go's YAML parser: `yes` is true and 0644 is octal, but dates and times stay strings. */
@@ -67,8 +76,8 @@ function objectsIn(value: unknown, position: string): KubernetesObject[] {
         return [];
     }
     const { apiVersion, kind, metadata, items } = value as Partial<KubernetesObject>;
-    if (String(kind).endsWith("List") && Array.isArray(items)) {
-        return items.flatMap((item, index) => objectsIn(item, `item ${index + 1} of ${position}`));
+    if (String(kind).endsWith("List") && (items === null || Array.isArray(items))) {
+        return (items ?? []).flatMap((item, index) => objectsIn(item, `item ${index + 1} of ${position}`));
     }
     const [missing] =
         Object.entries({ apiVersion, kind, "metadata.name": metadata?.name }).find(

@@ -3,7 +3,7 @@ import type { AdminClient } from "./adminClient";
 import { locate, type Located } from "./apiResources";
 import { applyManifests } from "./applyManifests";
 import { ClusterApi } from "./clusterApi";
-import { installChart, removeChart } from "./helmRelease";
+import { installChart, removeChart, revisionsOf } from "./helmRelease";
 import type { ReleaseRecord } from "./ownership";
 import type { Release } from "./release";
 import { redact } from "./render";
@@ -15,10 +15,7 @@ export async function installRelease(release: Release, client: AdminClient): Pro
         client.progress("applying");
         await api.discover();
         const records = await api.records();
-        refuseMove(
-            release,
-            records.find(({ name }) => name === release.name),
-        );
+        await refuseMove(release, records, api);
         const objects = await (release.kind === "chart"
             ? installChart(release, api)
             : applyManifests(release, records, api));
@@ -59,12 +56,16 @@ export async function removeOtherReleases(names: readonly string[], client: Admi
 }
 
 /** Helm cannot move a release, and removing the old one first would uninstall it even if the new one fails. */
-function refuseMove(release: Release, record: ReleaseRecord | undefined): void {
-    if (record !== undefined && record.chartNamespace !== (release.kind === "chart" ? release.namespace : undefined)) {
-        const installed =
-            record.chartNamespace === undefined ? "a manifest" : `a chart in the namespace ${record.chartNamespace}`;
+async function refuseMove(release: Release, records: readonly ReleaseRecord[], api: ClusterApi): Promise<void> {
+    const { name } = release;
+    const { chartNamespace, objects = [] } = records.find((record) => record.name === name) ?? {};
+    if (chartNamespace === (release.kind === "chart" ? release.namespace : undefined)) {
+        return;
+    }
+    if ((chartNamespace === undefined ? objects : await revisionsOf(name, chartNamespace, api)).length > 0) {
+        const installed = chartNamespace === undefined ? "a manifest" : `a chart in the namespace ${chartNamespace}`;
         throw new Error(
-            `nothing was applied, because ${release.name} is installed as ${installed}; to remove it and install the new one, give the entry another name`,
+            `nothing was applied, because ${name} is installed as ${installed}; see docs/charts.md for how to move it`,
         );
     }
 }

@@ -16,6 +16,7 @@ export interface ReleaseRecord {
 
 /** Deleting one of these would delete the user's objects or data. */
 const retainedKinds = [`${crdKind}.apiextensions.k8s.io`, "Namespace.", "PersistentVolumeClaim.", "PersistentVolume."];
+const builtInGroups = /^([^.]*$|(\w+|rbac\.authorization|flowcontrol\.apiserver)\.k8s\.io\/)/;
 export const keepAnnotation = "helm.sh/resource-policy";
 
 export function isRetained(object: KubernetesObject): boolean {
@@ -75,7 +76,7 @@ export function deletionRounds(record: ReleaseRecord, live: readonly KubernetesO
             annotations[keepAnnotation] === "keep";
         return isOwn(record, object) && !isKept;
     });
-    const custom = deleted.filter(({ apiVersion }) => apiVersion.includes(".") && !apiVersion.includes(".k8s.io/"));
+    const custom = deleted.filter(({ apiVersion }) => !builtInGroups.test(apiVersion));
     return [custom, without(deleted, custom)].filter((round) => round.length > 0);
 }
 

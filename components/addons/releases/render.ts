@@ -31,13 +31,21 @@ function withField(target: unknown, [key, ...rest]: Override["path"], value: unk
 function withSecrets(object: KubernetesObject, secrets: Release["secrets"]): KubernetesObject {
     const inserted = JSON.parse(JSON.stringify(object), (_, value: unknown) =>
         typeof value === "string"
-            ? value.replaceAll(/\$\{([\w.-]+)\}/g, (whole, name: string) =>
+            ? value.replaceAll(/\$\{([^{}]+)\}/g, (whole, name: string) =>
                   Object.hasOwn(secrets, name) ? String(secrets[name]) : whole,
               )
             : value,
     ) as KubernetesObject;
     const { name, namespace } = object.metadata;
     return { ...inserted, metadata: { ...inserted.metadata, name, namespace } };
+}
+
+/** After a typo in its name, the literal `${NAME}` would become the password. */
+export function refuseUnusedSecrets(objects: readonly KubernetesObject[], secrets: Release["secrets"]): void {
+    const unused = Object.keys(secrets).find((name) => !JSON.stringify(objects).includes(`\${${name}}`));
+    if (unused !== undefined) {
+        throw new Error(`the manifest has no \${${unused}}; correct that name in addonSecrets, or remove it`);
+    }
 }
 
 /** Hides the secrets in a message of kubectl or Helm, also where they are quoted or in base64. */

@@ -8,8 +8,12 @@ import type { AddonEntry } from "../../../config/values/addonEntries";
 import { messageOf } from "../../../config/values/readers";
 import { idOf, type KubernetesObject, parseObjects, titleOf } from "./objects";
 import type { Release } from "./release";
+import { refuseUnusedSecrets } from "./render";
 
 export type UserRelease = Release & Pick<AddonEntry, "after">;
+
+/** The kind of the object that stands in for a manifest that is unknown during a preview. */
+export const unknownKind = "Unknown";
 
 const largestFileMebibytes = 32;
 
@@ -40,7 +44,11 @@ function releaseOf(key: "charts" | "manifests", entry: AddonEntry, secrets: Rele
     }
     const content = "file" in source ? readSource(source.file, key) : Buffer.from(source.yaml);
     if (key === "manifests") {
-        return { ...common, kind: "manifests", downloads: [], objects: objectsOf(content) };
+        const objects = objectsOf(content);
+        if (!objects.some(({ kind }) => kind === unknownKind)) {
+            refuseUnusedSecrets(objects, secrets);
+        }
+        return { ...common, kind: "manifests", downloads: [], objects };
     }
     if (content.toString("hex", 0, 2) !== "1f8b") {
         throw new Error("is not a chart archive (.tgz); create one with helm pull or helm package");

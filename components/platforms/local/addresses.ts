@@ -12,7 +12,7 @@ const roles: Readonly<Record<string, number>> = { "control-plane": 10, etcd: 30,
 /** The offsets in the subnet that are available to the nodes of `workerPools`. */
 const others = Array.from({ length: 60 }, (_, index) => 40 + index);
 /** How many addresses at the end of the subnet are reserved for gateways and broadcast. */
-const kept = 5;
+export const reservedAddresses = 5;
 
 /** Host numbers (offsets in the local subnet), by machine name. */
 export type Hosts = Readonly<Record<string, number>>;
@@ -57,7 +57,7 @@ export function assignHosts(names: readonly string[], before: Hosts): Hosts {
 
 /** How many nodes of the pool `worker` fit into the local subnet. */
 export function localWorkerLimit(subnet: string): number {
-    return size(parseSubnet(subnet)) - 1 - kept - workers;
+    return size(parseSubnet(subnet)) - 1 - reservedAddresses - workers;
 }
 
 /** How many nodes all `workerPools` together can have. */

@@ -8,7 +8,7 @@ import { endpointParts, endpointRules, portRules } from "../../../config/rules/a
 import { cidrProblem, overlapping, subnetsContaining } from "../../../config/rules/network";
 import { addressPoolRules } from "../../../config/rules/serving";
 import { boundsOf } from "../../../config/values/addressRanges";
-import { localAddress, localPoolLimit, localWorkerLimit } from "./addresses";
+import { localAddress, localPoolLimit, localWorkerLimit, reservedAddresses } from "./addresses";
 
 const subnetExample = "172.30.0.0/24";
 
@@ -67,9 +67,10 @@ function serviceAddressRules(config: ClusterConfig): string[] {
     const [first, last] = boundsOf(localSubnet);
     const at = (offset: number): string => addressAt(parseSubnet(localSubnet), offset);
     const machines = `${at(0)}-${localAddress(localSubnet, `worker-${Math.max(config.workerNodes, 1)}`)}`;
+    const gateways = `${at(last - first - reservedAddresses + 1)}-${at(last - first)}`;
     const outside = loadBalancerAddresses.filter((range) => boundsOf(range).some((end) => end < first || end > last));
     return outside.length === 0
-        ? addressPoolRules(config, { "the addresses for machines": machines })
+        ? addressPoolRules(config, { "the addresses for machines": machines, "the addresses for gateways": gateways })
         : outside.map(
               (range) =>
                   `loadBalancerAddresses: ${range} is not within localSubnet ${localSubnet}; for example ${at(200)}-${at(220)}`,
