@@ -14,8 +14,8 @@ export const repairCommand: CommandDefinition = {
     ],
     exitCodes: {
         0: "the cluster is healthy",
-        1: "something is still wrong",
-        2: "something could not be checked, or the repair was refused or not confirmed",
+        1: "something is still wrong, also if pending changes in the stack prevented its repair",
+        2: "something could not be checked, or the repair could not start or was not confirmed",
     },
     errorCode: 2,
     selectsCluster: true,
