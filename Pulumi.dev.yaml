@@ -2,3 +2,5 @@ config:
   pulumi-kubeadm:platform: local
   pulumi-kubeadm:controlPlaneNodes: 3
   pulumi-kubeadm:workerNodes: 2
+  pulumi-kubeadm:ingress: traefik
+  pulumi-kubeadm:storage: local-path

@@ -17,7 +17,7 @@ const inNewVpc = { ...onAws, awsAllowedCidrs: ["203.0.113.7/32"] };
 
 /** What the reader's stack already has, by page. Other pages assume the default stack. */
 const stacks: Readonly<Record<string, Keys>> = {
-    "docs/aws.md": { ...onAws, awsBastionKey: privateKey },
+    "docs/aws.md": inNewVpc,
     "docs/aws-pools.md": inNewVpc,
     "docs/cilium.md": { ...onHosts, cni: "cilium" },
     "docs/closed-networks.md": { ...onHosts, httpProxy: "http://proxy.example.com:3128" },
@@ -43,7 +43,8 @@ describe("the YAML examples of the manual", () => {
                 [],
             );
             if (/^ *(config:$|[\w-]+:\w+:)/m.test(text)) {
-                const { problems } = readStackFile("dev", pasteInto(stacks[page] ?? {}, text));
+                const stack = text.includes(":awsBastion:") ? { ...onAws, awsBastionKey: privateKey } : stacks[page];
+                const { problems } = readStackFile("dev", pasteInto(stack ?? {}, text));
 
                 // Only the test's own secrets are in plain text.
                 assert.deepEqual(

@@ -27,3 +27,8 @@ export const workers = workerNodes.apply((nodes) => nodes.map(({ name }) => name
 
 /** The IP addresses at which clients outside the cluster reach the workers. */
 export const workerAddresses = workerNodes.apply((nodes) => nodes.map(({ address }) => address));
+
+/** The part of the cluster's output `apps` that is used here. The output exists only with `ingress` or `storage`. */
+export const apps = cluster
+    .getOutput("apps")
+    .apply((found?: { httpUrl?: string; storageClass?: string }) => found ?? {});

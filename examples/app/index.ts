@@ -1,6 +1,7 @@
+import { readFileSync } from "node:fs";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { kubeconfig, workerAddresses, workers } from "./cluster";
+import { apps, kubeconfig, workerAddresses } from "./cluster";
 
 export { apiServer, kubeconfig, workers } from "./cluster";
 
@@ -11,46 +12,62 @@ const labels = { app: "hello" };
 
 const provider = new kubernetes.Provider("cluster", { kubeconfig });
 
-const page = new kubernetes.core.v1.ConfigMap("hello", { data: { "index.html": "hello\n" } }, { provider });
+const page = new kubernetes.core.v1.ConfigMap(
+    "hello",
+    { data: { "index.cgi": readFileSync("page.sh", "utf8") } },
+    { provider },
+);
+
+// The claim and the Ingress name no class, so they get the cluster's defaults.
+const data = new kubernetes.core.v1.PersistentVolumeClaim(
+    "hello",
+    {
+        // The volume is created only when a pod needs it.
+        metadata: { annotations: { "pulumi.com/skipAwait": "true" } },
+        spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "10Mi" } } },
+    },
+    { provider },
+);
 
 new kubernetes.apps.v1.Deployment(
     "hello",
     {
         spec: {
-            replicas: workers.length,
             selector: { matchLabels: labels },
             template: {
                 metadata: { labels },
                 spec: {
                     // busybox httpd ignores SIGTERM as PID 1, so there is no point in waiting for it to exit.
                     terminationGracePeriodSeconds: 1,
-                    // Keeps one pod on each worker, even during a rolling update.
-                    topologySpreadConstraints: [
-                        {
-                            topologyKey: "kubernetes.io/hostname",
-                            maxSkew: 1,
-                            whenUnsatisfiable: "DoNotSchedule",
-                            nodeTaintsPolicy: "Honor",
-                            labelSelector: { matchLabels: labels },
-                            matchLabelKeys: ["pod-template-hash"],
-                        },
-                    ],
+                    automountServiceAccountToken: false,
+                    securityContext: { runAsNonRoot: true, runAsUser: 65534, fsGroup: 65534 },
                     containers: [
                         {
                             name: "web",
                             image,
                             command: ["/bin/busybox", "httpd", "-f", "-p", `${port}`, "-h", "/site"],
                             ports: [{ containerPort: port }],
-                            readinessProbe: { httpGet: { path: "/", port } },
-                            volumeMounts: [{ name: "site", mountPath: "/site" }],
+                            readinessProbe: { tcpSocket: { port } },
+                            volumeMounts: [
+                                { name: "site", mountPath: "/site/cgi-bin" },
+                                { name: "data", mountPath: "/data" },
+                            ],
                         },
                     ],
-                    volumes: [{ name: "site", configMap: { name: page.metadata.name } }],
+                    volumes: [
+                        { name: "site", configMap: { name: page.metadata.name, defaultMode: 0o555 } },
+                        // In a cluster without `storage`, the count is lost with the pod.
+                        apps.apply(({ storageClass }) =>
+                            storageClass === undefined
+                                ? { name: "data", emptyDir: {} }
+                                : { name: "data", persistentVolumeClaim: { claimName: data.metadata.name } },
+                        ),
+                    ],
                 },
             },
         },
     },
-    { provider },
+    { provider, dependsOn: data },
 );
 
 /** Allows ingress to the app's pods on their HTTP port only. */
@@ -66,5 +83,19 @@ const service = new kubernetes.core.v1.Service(
     { provider },
 );
 
-/** The app's URL from outside the cluster. It names the first worker, but every node serves this NodePort. */
-export const url = pulumi.interpolate`http://${workerAddresses[0]}:${service.spec.ports[0].nodePort}`;
+const backend = { service: { name: service.metadata.name, port: { number: port } } };
+new kubernetes.networking.v1.Ingress(
+    "hello",
+    {
+        metadata: {
+            annotations: { "pulumi.com/skipAwait": apps.apply(({ httpUrl }) => String(httpUrl === undefined)) },
+        },
+        spec: { rules: [{ http: { paths: [{ path: "/", pathType: "Prefix", backend }] } }] },
+    },
+    { provider },
+);
+
+/** The app's URL: that of the ingress or, in a cluster without one, the node port of the first worker. */
+export const url = pulumi
+    .all([apps, workerAddresses])
+    .apply(([{ httpUrl }, [worker]]) => httpUrl ?? `http://${worker}:${nodePort}`);

@@ -31,6 +31,7 @@ describe("what an app's stack reads of a cluster", () => {
         const outputs: unknown = JSON.parse(await pulumi("stack", "output", "--json"));
         assert.deepEqual(outputs, {
             apiServer: "https://172.31.240.5:6443",
+            apps: {},
             kubeconfig: "[secret]",
             workerAddresses: ["172.31.240.101", "172.31.240.102"],
             workers: ["worker-1", "worker-2"],

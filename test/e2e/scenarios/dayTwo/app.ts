@@ -1,81 +1,78 @@
 import assert from "node:assert/strict";
-import { join } from "node:path";
+import { busyboxImage } from "../../../../base/addonSoftware";
 import { project } from "../../support/cluster";
 import { localCluster } from "../../support/clusters";
 import { run, waitFor } from "../../support/command";
 import { asks } from "../../support/workload";
 
-const cluster = localCluster("e2e-app", 254, { controlPlaneNodes: 1, workerNodes: 2 });
-const app = join(project, "examples", "app");
+const addons = { ingress: "traefik", storage: "local-path", localHttpPort: 28254, localHttpsPort: 29254 };
+const cluster = localCluster("e2e-app", 254, { controlPlaneNodes: 1, workerNodes: 1, ...addons });
+const url = "http://127.0.0.1:28254";
 
-interface Pod {
-    readonly metadata: { readonly name: string };
-    readonly spec: { readonly nodeName: string };
-    readonly status: { readonly podIP: string };
-}
+describe("the example app", () => {
+    before(() => cluster.isStarted());
+    after(() => cluster.stop());
 
-describe("the example of an app's stack", () => {
-    let url: string;
+    it("is deployed by one command, which prints a URL that works", async () => {
+        assert.ok((await app()).endsWith(`Open ${url}\n`));
 
-    before(async () => {
-        await cluster.isStarted();
-        await run("npm", ["ci", "--ignore-scripts", "--no-audit", "--no-fund"], { folder: app });
-        if (process.env["PULUMI_KUBEADM_SOURCE"] === "offline") {
-            await run(join(project, "offline", "build-kubernetes-provider.sh"), []);
-        }
-        await pulumi("stack", "init", cluster.stack);
-        await pulumi("config", "set", "cluster", `organization/pulumi-kubeadm/${cluster.stack}`);
-        await pulumi("config", "set", "image", await cluster.imageWithShell());
+        assert.match(await waitFor("the page", 30, page), /visit <b>1<\/b>\. Your address is <b>[\d.]+<\/b>/);
     });
 
-    after(async () => {
-        await pulumi("stack", "rm", "--yes", "--force", cluster.stack);
+    it("keeps its count when the pod is deleted", async () => {
+        await cluster.kubectl(["delete", "pod", "--selector", "app=hello"]);
+        await cluster.kubectl([
+            "wait",
+            "pod",
+            "--selector",
+            "app=hello",
+            "--for",
+            "condition=Ready",
+            "--timeout",
+            "2m",
+        ]);
+
+        assert.match(await waitFor("the page", 60, page), /visit <b>2</);
     });
 
-    it("has a pod on each worker, and answers callers outside the cluster", async () => {
-        await pulumi("up", "--yes", "--skip-preview");
+    it("lets other pods reach only the app's port", async () => {
+        const fields = "jsonpath={.items[0].metadata.name} {.items[0].status.podIP}";
+        const [server = "", address = ""] = (
+            await cluster.kubectl(["get", "pods", "--selector", "app=hello", "--output", fields])
+        ).split(" ");
+        await cluster.kubectl(["run", "client", "--image", busyboxImage, "--command", "--", "sleep", "3600"]);
+        await cluster.kubectl(["wait", "pod/client", "--for", "condition=Ready", "--timeout", "2m"]);
+        await succeedsIn(server, "httpd -p 8081 -h /site");
 
-        url = (await pulumi("stack", "output", "url")).trim();
-        const answer = await fetch(url);
-        assert.deepEqual([answer.status, await answer.text()], [200, "hello\n"]);
-        assert.deepEqual((await pods()).map(({ spec }) => spec.nodeName).sort(), ["worker-1", "worker-2"]);
+        assert.equal(await succeedsIn(server, asks("127.0.0.1 8081")), true);
+        assert.equal(await succeedsIn("client", asks(`${address} 8080`)), true);
+        assert.equal(await succeedsIn("client", asks(`${address} 8081`)), false);
     });
 
-    it("lets other pods reach the app's port alone", async () => {
-        const [server, client] = await pods();
-        assert.ok(server && client);
-        const reaches = (port: number) => inPod(client, asks(`${server.status.podIP} ${port}`)).then(...yesOrNo);
-        await inPod(server, "busybox httpd -p 8081 -h /site");
-        assert.equal(await inPod(server, asks("127.0.0.1 8081")).then(...yesOrNo), true);
-
-        await waitFor("the policy to hold", 60, async () => ((await reaches(8081)) ? undefined : true));
-        assert.deepEqual([await reaches(8080), await reaches(8081)], [true, false]);
+    it("changes nothing in a second update", async () => {
+        assert.match(await app(), /Resources:\s+\d+ unchanged/);
     });
 
-    it("stays as it is in a second update", async () => {
-        await pulumi("up", "--yes", "--skip-preview", "--expect-no-changes");
-    });
+    it("is removed again", async () => {
+        await app("destroy");
 
-    it("takes all of it away", async () => {
-        await pulumi("destroy", "--yes", "--skip-preview");
-
-        assert.deepEqual(await pods(), []);
-        await assert.rejects(fetch(url));
+        assert.equal(await cluster.kubectl(["get", "deployments,ingresses", "--output", "name"]), "");
+        await waitFor("the route to be gone", 30, async () => (await fetch(url)).status === 404 || undefined);
     });
 });
 
-const yesOrNo = [() => true, () => false] as const;
-
-async function pods(): Promise<Pod[]> {
-    const answer = await cluster.kubectl(["get", "pods", "--selector", "app=hello", "--output", "json"]);
-    return (JSON.parse(answer) as { readonly items: Pod[] }).items;
+function app(...args: string[]): Promise<string> {
+    return run("npm", ["run", "app", ...args], { environment: cluster.environment(), folder: project });
 }
 
-function inPod({ metadata }: Pod, script: string): Promise<string> {
-    return cluster.kubectl(["exec", metadata.name, "--", "/bin/busybox", "sh", "-c", script]);
+async function page(): Promise<string | undefined> {
+    const answer = await fetch(url, { signal: AbortSignal.timeout(5000) });
+    return answer.ok ? answer.text() : undefined;
 }
 
-/** Pulumi itself, as the example's README says. PULUMI_STACK selects the stack of the cluster's name. */
-function pulumi(...args: string[]): Promise<string> {
-    return run("pulumi", args, { environment: cluster.backendEnvironment(), folder: app });
+function succeedsIn(pod: string, script: string): Promise<boolean> {
+    return cluster.kubectl(["exec", pod, "--", "sh", "-c", script]).then(
+        () => true,
+        () => false,
+    );
 }
