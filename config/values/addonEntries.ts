@@ -36,7 +36,7 @@ export interface AddonEntry {
     readonly forceConflicts: boolean;
 }
 
-export const defaultTimeoutSeconds = 600;
+const defaultTimeoutSeconds = 600;
 /** Helm's limit for the name of a release. */
 const longestName = 53;
 const commonFields = [

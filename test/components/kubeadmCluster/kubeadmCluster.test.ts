@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import type * as declared from "../../../components/package";
+import { refuseSecretAddons } from "../../../components/kubeadmCluster/addonArgs";
 import { machineUserData } from "../../../components/kubeadmCluster/machineUserData";
 import { KubeadmCluster } from "../../../components/kubeadmCluster/kubeadmCluster";
 import { awsOutputs, bastionKeyOf } from "../../support/awsOutputs";
@@ -47,6 +48,23 @@ describe("KubeadmCluster", () => {
             ["control-plane-1", "worker-1"],
         );
         assert.equal(await pulumi.isSecret(cluster.nodes), false);
+    });
+
+    it("gives apps the load balancer's address", async () => {
+        await engineWith({});
+        const { apps } = new KubeadmCluster("prod", { ...args, ingress: "traefik" });
+
+        assert.equal((await valueOf(apps)).httpUrl, "http://10.0.0.1");
+        assert.equal(await pulumi.isSecret(apps), false);
+    });
+
+    it("refuses a secret among a chart's plain values", async () => {
+        const charts = [{ name: "a", values: { token: pulumi.secret("hunter2") } }];
+
+        await assert.rejects(
+            refuseSecretAddons("prod", { ...args, charts }),
+            /charts: contains a secret.*addonSecrets/,
+        );
     });
 
     it("registers the secret output access for the CLI, and apiServer for the policy pack, but not as fields", async () => {
