@@ -13,7 +13,7 @@ describe("the keys of ingress", () => {
         [{ localHttpPort: 16443 }, /already used as localApiPort/],
     ] as const) {
         it(`refuse ${JSON.stringify(given)}`, () => {
-            assert.match(problemsOf({ ingress: "traefik", ...given }).join(), expected);
+            assert.match(problemsOf({ ingress: "traefik", ...(given as object) }).join(), expected);
         });
     }
 });
