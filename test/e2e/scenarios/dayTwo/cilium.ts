@@ -32,7 +32,10 @@ describe("Cilium's chart, with stand-ins for its agents", () => {
         for (const site of ["get.helm.sh", "helm.cilium.io"]) {
             await run("docker", ["cp", `${folder}/${site}`, `${machines.cluster}-m5:/opt/both`]);
         }
-        await machines.on(5, "cd /opt/both; sha256sum *helm*/* | cat SHA256SUMS - >sums; mv sums SHA256SUMS");
+        await machines.on(
+            5,
+            "cd /opt/both; { grep -v helm SHA256SUMS; sha256sum *helm*/*; } >sums; mv sums SHA256SUMS",
+        );
         cluster.configure({ hosts, hostsKey: await encrypted(cluster, machines.key) });
     });
 
