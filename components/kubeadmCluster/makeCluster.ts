@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { throwAll } from "../../base/problems";
 import { userReleases } from "../addons/releases/userReleases";
@@ -143,15 +142,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
         opts,
     );
     const isWhole = pulumi.output(isWholeUpdate(record, steps.allRan, within?.parent));
-    // A preview prints all of `facts`, so the default that `parseFacts` fills in is left out.
-    const { restore, ...rest } = after;
-    const completed = {
-        ...(isDeepStrictEqual(restore, neverRestored) ? rest : after),
-        admissions: cluster.admissions,
-        serial,
-        keys: fingerprints,
-        confirmed,
-    };
+    const completed = { ...after, admissions: cluster.admissions, serial, keys: fingerprints, confirmed };
     const key = cluster.etcdSnapshotsKey ?? last.etcdSnapshotsKey;
     return {
         cluster,

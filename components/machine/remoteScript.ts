@@ -45,7 +45,6 @@ export class RemoteScript extends remote.Command {
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
         const stdin = pulumi.secret(stdinOf(args));
         const followed = args.follows === undefined ? [] : [args.follows];
-        const triggers = [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== "");
         super(
             name,
             {
@@ -54,12 +53,12 @@ export class RemoteScript extends remote.Command {
                 update: args.onUpdate === "run" ? commandLine("update", args.limitSeconds) : nothing,
                 ...(args.onDelete === "run" ? { delete: commandLine("delete", args.limitSeconds) } : {}),
                 stdin,
-                // A preview shows a changed secret in one line. With `hideDiffs` it would print all inputs instead.
-                triggers: followed.length === 0 ? triggers : pulumi.secret(triggers),
+                triggers: [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== ""),
                 addPreviousOutputInEnv: false,
             },
             pulumi.mergeOptions(opts, {
                 dependsOn: followed,
+                ...(followed.length === 0 ? {} : { hideDiffs: ["triggers"] }),
                 // Replace the step instead of updating it. After a failed update the Pulumi state would keep the old
                 // values, so reverting the change would not rerun the script. After a failed replacement the step is
                 // missing from the state, so it always reruns.
