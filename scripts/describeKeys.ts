@@ -45,7 +45,7 @@ export function list(): string {
 /** The fields of the interface `KubeadmClusterArgs`, as TypeScript source. */
 export function argumentTypes(): string {
     const fields = mapKeys((name, key, description) => {
-        const isRequired = name === "hosts" || name === "hostsKey";
+        const isRequired = name === "hosts";
         const isEmpty = !("default" in key) || ['""', "{}", "[]"].includes(inline(key.default));
         const value = isEmpty ? "" : `\n     * @default ${inline(key.default)}`;
         const comment = withoutLinks(description).replace(/(.{1,108})(?: |$)/g, "\n     * $1");

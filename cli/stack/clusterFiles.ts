@@ -5,6 +5,7 @@ import { onExit } from "signal-exit";
 import type { Cluster } from "./cluster";
 import { makePrivateFolder, replaceFile } from "./files";
 import { proxyCommand } from "./ssh";
+import { revealAgent } from "./sshAgent";
 import { makeStackFolder, type Stack } from "./stack";
 
 /**
@@ -14,13 +15,19 @@ import { makeStackFolder, type Stack } from "./stack";
 export function writeClusterFiles(stack: Stack, cluster: Cluster): string {
     const folder = stack.isProgram ? resultsFolder(stack, cluster) : temporaryFolder();
     const bastion = cluster.machines.find((machine) => machine.bastion !== undefined)?.bastion;
+    const usesAgent = cluster.loginKey === "";
     const files = {
         kubeconfig: cluster.kubeconfig,
-        "login-key": cluster.loginKey,
+        "login-key": usesAgent ? undefined : cluster.loginKey,
         "admin-key": cluster.adminKey,
         known_hosts: cluster.knownHosts,
         "proxy-command": stack.isProgram && bastion ? proxyCommand(bastion, `.state/${stack.name}/`) : undefined,
     };
+    if (usesAgent) {
+        rmSync(join(folder, "login-key"), { force: true });
+        // The stack file may already have a key that no update has applied yet.
+        revealAgent();
+    }
     if (bastion === undefined) {
         rmSync(join(folder, "proxy-command"), { force: true });
     }

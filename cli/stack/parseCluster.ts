@@ -46,8 +46,8 @@ function fromAccess(access: ClusterAccess): Connections {
         return {
             name: machine.name,
             role: machine.role,
-            ...loginOf(machine),
-            ...(bastion && { bastion: loginOf(bastion) }),
+            ...loginOf(machine, loginKey),
+            ...(bastion && { bastion: loginOf(bastion, loginKey) }),
         };
     });
     const knownHosts = access.machines
@@ -56,10 +56,11 @@ function fromAccess(access: ClusterAccess): Connections {
     return { kubeconfig, machines, loginKey, adminKey, knownHosts, bucket, mirror, prefix };
 }
 
-function loginOf({ user, host, port, key }: MachineAccess): Login {
+function loginOf({ user, host, port, key }: MachineAccess, loginKey: string): Login {
+    const loginFile = loginKey === "" ? undefined : "login-key";
     return {
         destination: port === sshPort ? `${user}@${host}` : `ssh://${user}@${host}:${port}`,
-        keyFile: key === "adminKey" ? "admin-key" : "login-key",
+        keyFile: key === "adminKey" ? "admin-key" : loginFile,
     };
 }
 

@@ -1,7 +1,9 @@
 import { basename, join } from "node:path";
+import { requireAgent } from "../../components/machine/sshAgent";
 import { usesBuiltInBackend } from "./backend";
 import { ReportedError } from "./command";
 import { capture, runForeground } from "./process";
+import { configuredLogin, hideAgent } from "./sshAgent";
 import type { Stack } from "./stack";
 
 /**
@@ -20,6 +22,10 @@ export function configFlags(stack: Stack): string[] {
 /** Whether a `pulumi` subcommand, or its alias, may run the Pulumi program. */
 export function runsProgram(command = ""): boolean {
     return ["up", "update", "preview", "pre", "destroy", "down", "dn", "refresh"].includes(command);
+}
+
+function changesMachines([command = "", ...flags]: readonly string[]): boolean {
+    return ["up", "update", "destroy", "down", "dn"].includes(command) && !flags.includes("--preview-only");
 }
 
 /** The arguments of `pulumi` for a command on the stack. */
@@ -43,6 +49,9 @@ export function withFlags(args: readonly string[], flags: readonly string[]): st
 
 /** Runs a `pulumi` command on the stack, attached to this terminal. If it fails, the CLI exits with the same code. */
 export async function runPulumi(stack: Stack, args: readonly string[]): Promise<void> {
+    if (stack.isProgram && changesMachines(args) && configuredLogin(stack) === "agent") {
+        requireAgent();
+    }
     const exitCode = await runForeground("pulumi", pulumiArguments(stack, args));
     if (exitCode !== 0) {
         throw new ReportedError(exitCode);
@@ -60,11 +69,13 @@ export async function pulumiOutput(stack: Stack, args: readonly string[], input?
 }
 
 /** Sets the environment variables that Pulumi needs to run this project. */
-export function setProgramEnvironment(): void {
+export function setProgramEnvironment(stack?: Pick<Stack, "file">): void {
     // Nodes wait for each other, so their scripts must run concurrently. Pulumi's default, 4 per CPU, can be too low.
     process.env["PULUMI_PARALLEL"] ||= "64";
     // Hide the user's SSH agent, or its keys would be offered to the machines along with the stack's own key.
-    delete process.env["SSH_AUTH_SOCK"];
+    if (stack === undefined || configuredLogin(stack) === "key") {
+        hideAgent();
+    }
     // The program connects to the engine on loopback, which a proxy cannot reach.
     process.env["no_grpc_proxy"] = "127.0.0.1,localhost";
 }

@@ -1,4 +1,5 @@
 import { execa } from "execa";
+import { requireAgent } from "../../components/machine/sshAgent";
 import type { ClusterMachine, Login } from "./cluster";
 
 const connectSeconds = 5;
@@ -33,10 +34,22 @@ export interface SshResult {
     readonly stderr: string;
 }
 
-/** The `ssh` arguments for a machine. Key paths are relative, so run `ssh` in the folder that holds the keys. */
+/**
+ * The `ssh` arguments for a machine. Key paths are relative, so run `ssh` in the folder that holds the keys. Throws if
+ * the machine needs an SSH agent and there is none.
+ */
 export function loginArguments(machine: ClusterMachine): string[] {
     const proxy = machine.bastion === undefined ? [] : ["-o", `ProxyCommand=${proxyCommand(machine.bastion)}`];
-    return ["-i", machine.keyFile, "-o", "UserKnownHostsFile=known_hosts", ...proxy, machine.destination];
+    return [...identityArguments(machine), "-o", "UserKnownHostsFile=known_hosts", ...proxy, machine.destination];
+}
+
+/** Offers either only the stack's key, or only the keys of the agent. */
+function identityArguments({ keyFile }: Login): string[] {
+    if (keyFile === undefined) {
+        requireAgent();
+        return ["-o", "IdentityFile=none", "-o", "ForwardAgent=no"];
+    }
+    return ["-o", "IdentitiesOnly=yes", "-o", "IdentityAgent=none", "-i", keyFile];
 }
 
 /**
@@ -44,18 +57,18 @@ export function loginArguments(machine: ClusterMachine): string[] {
  * is empty or ends with "/".
  */
 export function proxyCommand({ keyFile, destination }: Login, folder = ""): string {
-    const options = "-F none -o BatchMode=yes -o IdentitiesOnly=yes -o StrictHostKeyChecking=yes";
-    return `ssh -i ${folder}${keyFile} -o UserKnownHostsFile=${folder}known_hosts ${options} -W %h:%p ${destination}`;
+    const key = keyFile === undefined ? "-o ForwardAgent=no" : `-i ${folder}${keyFile}`;
+    const identities = keyFile === undefined ? "IdentityFile=none" : "IdentitiesOnly=yes";
+    const options = `-F none -o BatchMode=yes -o ${identities} -o StrictHostKeyChecking=yes`;
+    return `ssh ${key} -o UserKnownHostsFile=${folder}known_hosts ${options} -W %h:%p ${destination}`;
 }
 
-/** Options that disable prompts, and accept only the pinned host key and the stack's login key. */
+/** Options that disable prompts, and accept only the pinned host key. */
 export function strictOptions(timeoutSeconds = connectSeconds): string[] {
     const settings = [
         "BatchMode=yes",
         "StrictHostKeyChecking=yes",
         "GlobalKnownHostsFile=none",
-        "IdentitiesOnly=yes",
-        "IdentityAgent=none",
         `ConnectTimeout=${timeoutSeconds}`,
         "ServerAliveInterval=5",
         "LogLevel=ERROR",

@@ -42,16 +42,19 @@ export function certificatesEnd(nodes: readonly Node[]): pulumi.Output<Record<st
     return pulumi.all(ends).apply((all) => Object.fromEntries(all.filter(([, end]) => end !== "")));
 }
 
-/** The SSH command for each machine. It uses the key files that `npm start` writes. */
+/** The SSH command for each machine. It uses the key files that `npm start` writes, or the SSH agent. */
 export function sshCommands(
     machines: readonly Machine[],
     { admin, adminKey }: Platform,
 ): pulumi.Output<Record<string, string>> {
     const folder = `.state/${pulumi.getStack()}`;
-    const sshWith = (key: string) => `ssh -i ${folder}/${key} -o UserKnownHostsFile=${folder}/known_hosts`;
+    const usesAgent = admin.connection.privateKey === undefined;
+    const sshWith = (key: string): string =>
+        `ssh ${usesAgent ? "-o ForwardAgent=no" : `-i ${folder}/${key}`} -o UserKnownHostsFile=${folder}/known_hosts`;
     const sshToAdmin = sshWith(adminKey === undefined ? "login-key" : "admin-key");
+    const identities = usesAgent ? "IdentityFile=none" : "IdentitiesOnly=yes";
     // A ProxyCommand does not inherit the options of the outer ssh.
-    const proxyOptions = "-F none -o BatchMode=yes -o IdentitiesOnly=yes -o StrictHostKeyChecking=yes";
+    const proxyOptions = `-F none -o BatchMode=yes -o ${identities} -o StrictHostKeyChecking=yes`;
     const entries = machines.map((machine) => {
         const { name, connection } = machine;
         const { proxy } = connection;

@@ -1,7 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Connection, knownHost, loginOf } from "./machine";
 
-/** The values that ssh.sh requires to reach a machine from the operator's computer. `OVER` is the bastion. */
+/**
+ * The values that ssh.sh requires to reach a machine from the operator's computer. `OVER` is the bastion. An empty
+ * `LOGIN_KEY` selects the operator's SSH agent.
+ */
 export function loginValues(connection: Connection): Readonly<Record<string, pulumi.Input<string>>> {
     const { proxy } = connection;
     return {

@@ -16,6 +16,7 @@ main() {
     status=0
     { output=$(run_remotely "$action") || status=$?; } 4>&2
     [[ $status == "$no_connection" && $output != *denied* && $output != *"verification failed"* ]] || break
+    ! is_agent_rejected "$output" || break
   done
   # Send all further output to stderr, because Pulumi does not show this command's stdout.
   exec >&2
@@ -23,12 +24,22 @@ main() {
     ((status == 0)) || [[ $output == *"FAILED  $NODE"* ]] || explain_login "$output"
     [[ -z $output ]] || echo "$output"
     ((status == 0)) || exit "$reported"
+  elif is_agent_rejected "$output"; then
+    fail "SSH login failed: $output" "a wrong user, or your SSH agent lacks the key, has too many keys, or refused to sign" \
+      "check the user and \`ssh-add -l\`, then run the command again"
   elif [[ $action == delete ]]; then
     echo "$NODE: unreachable, so its cleanup was skipped ($output); if the machine still exists, clean it up by hand"
   else
     fail "SSH connection failed: $output" "a wrong address, host key, user or private key, or a closed port" \
       "correct the machine's entry under the \"hosts\" key, then run \`pulumi up\` again"
   fi
+}
+
+# is_agent_rejected OUTPUT: whether sshd answered, but the operator's agent could not log in. Even a delete fails then,
+# because the machine may be alive.
+is_agent_rejected() {
+  [[ -z $LOGIN_KEY ]] &&
+    [[ $1 == *"Permission denied ("* || $1 == *"authentication failures"* || $1 == *"signing failed"* ]]
 }
 
 # run_remotely ACTION: runs the encoded script ($CLAIM) on the machine. It clears the ERR trap, which bash 3.2 would
@@ -67,6 +78,7 @@ explain_login() {
 # separated by "#". The first match wins.
 known_causes() {
   cat <<CAUSES
+no SSH agent with a key#this step uses hostsAgent, but the agent is missing, locked or empty#keep hostsAgent set, start an SSH agent and add the key with ssh-add
 sudo: (command )?not found|command: sudo#there is no sudo on the machine#install the sudo package; it is required even for root
 log ?in as the user#the machine's image requires a different login user#set that user for $NODE under the "hosts" key
 (password|account).* expired|password change required|change your password#the password or the account of $1 has expired#renew the password or account, and disable its expiry with chage

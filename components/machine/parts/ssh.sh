@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # SSH from the operator's computer to a machine, with pinned host keys for the machine and its bastion (OVER).
 # Scripts that include this file also run on macOS: use only bash 3.2 and the options of BSD tools.
-: "${LOGIN:?}" "${LOGIN_KEY:?}" "${KNOWN_HOSTS:?}" "${OVER?}" "${OVER_KEY?}"
+# If LOGIN_KEY is empty, the operator's SSH agent logs in to both. It is never forwarded.
+: "${LOGIN:?}" "${LOGIN_KEY?}" "${KNOWN_HOSTS:?}" "${OVER?}" "${OVER_KEY?}"
 
 # on_machine COMMAND: runs the command on the machine, with file descriptor 3 as its stdin. The private keys never touch
 # the disk: they are piped into an ssh-agent that exits after ssh. A here-string would not do, because bash before 5.1
@@ -13,13 +14,27 @@ on_machine() (
   options=(-F none -o BatchMode=yes -o ConnectTimeout=20 -o ServerAliveInterval=5 -o ServerAliveCountMax=3
     -o LogLevel=ERROR -o StrictHostKeyChecking=yes -o GlobalKnownHostsFile=none
     -o UserKnownHostsFile="$folder/known_hosts")
+  [[ -n $LOGIN_KEY ]] || options+=(-o IdentityFile=none -o ForwardAgent=no)
   if [[ -n $OVER ]]; then
     options+=(-o "ProxyCommand=ssh ${options[*]} -W %h:%p $OVER")
+  fi
+  if [[ -z $LOGIN_KEY ]]; then
+    require_agent || exit
+    # shellcheck disable=SC2029 # The argument is the remote command.
+    ssh "${options[@]}" "$LOGIN" "$1" <&3 || exit
+    exit 0
   fi
   # shellcheck disable=SC2016 # Expanded by the inner bash.
   ssh-agent -a "$folder/agent" bash -c 'ssh-add -q - && ssh-add -q - <&4 && ssh "$@" <&3' bash "${options[@]}" "$LOGIN" "$1" \
     4< <(echo "${OVER_KEY:-$LOGIN_KEY}") < <(echo "$LOGIN_KEY") || exit
 )
+
+# Returns 1 if the agent is missing, locked or empty. ssh would exit with 255, as it does for a dead machine.
+require_agent() {
+  ssh-add -l >/dev/null 2>&1 && return
+  echo "no SSH agent with a key at SSH_AUTH_SOCK" >&2
+  return 1
+}
 
 # Prints TMPDIR, or /tmp if TMPDIR is too long or has special characters. macOS limits the path of a socket to 103
 # bytes, and ssh splits its options at spaces.

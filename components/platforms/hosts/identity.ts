@@ -76,13 +76,14 @@ export function machineIdentities(
  * rebuilt.
  */
 export function configuredConnection(config: ClusterConfig, name: string): Connection | undefined {
-    const { hosts, hostsKey: privateKey = "", hostsBastion: bastion = name } = config;
+    const { hosts, hostsKey: privateKey, hostsBastion: bastion = name } = config;
     const settings = hosts[name];
     if (settings === undefined || settings.identity === pendingIdentity) {
         return undefined;
     }
     const { address, host = address, port, user, hostKey } = settings;
-    const direct = { host, ...(port === undefined ? {} : { port }), user, hostKey, privateKey };
+    const key = privateKey === undefined ? {} : { privateKey };
+    const direct = { host, ...(port === undefined ? {} : { port }), user, hostKey, ...key };
     if (bastion === name) {
         return direct;
     }

@@ -38,8 +38,17 @@ export function hostRules(config: ClusterConfig): string[] {
             ...Object.fromEntries(Object.entries(config.hosts).map(([name, { address }]) => [name, address])),
             virtualAddress: config.virtualAddress,
         }),
-        ...privateKeyProblems("hostsKey", config.hostsKey, "all machines"),
+        ...loginRules(config),
     ];
+}
+
+/** Checks that exactly one of `hostsKey` and `hostsAgent` is set. */
+function loginRules({ hostsKey, hostsAgent }: ClusterConfig): string[] {
+    if (hostsAgent === true) {
+        return hostsKey === undefined ? [] : ["hostsAgent: cannot be combined with hostsKey; remove one of them"];
+    }
+    const alternative = hostsKey === undefined ? ", or set hostsAgent to true to use your SSH agent" : "";
+    return privateKeyProblems("hostsKey", hostsKey, "all machines").map((problem) => problem + alternative);
 }
 
 /** Checks that `hosts` has exactly the cluster's machines. The entry of a worker in `withoutNodes` may remain. */

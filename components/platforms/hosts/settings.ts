@@ -7,6 +7,7 @@ import {
     readItem,
     type Reader,
     text,
+    trueOrFalse,
     wholeNumber,
     word,
 } from "../../../config/values/readers";
@@ -71,6 +72,11 @@ export const hostsKeys = {
      * SSH private key for all machines in `hosts`. Set it with `npm run pulumi -- config set --secret hostsKey < FILE`.
      */
     hostsKey: { type: "text", read: privateKey, absent: "none", secret: true },
+    /**
+     * Whether to log in to the machines in `hosts` with your SSH agent instead of `hostsKey`. See
+     * [hosts.md](hosts.md#log-in-with-an-ssh-agent).
+     */
+    hostsAgent: { type: "boolean", read: trueOrFalse, absent: "`false`", example: "true" },
     /**
      * SSH jump host, `load-balancer` or `admin`, if your computer cannot reach the other machines in `hosts` directly.
      */

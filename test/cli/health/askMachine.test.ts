@@ -3,7 +3,7 @@ import { reportFrom } from "../../../cli/health/askMachine";
 import { sshArguments } from "../../../cli/stack/ssh";
 
 describe("sshArguments", () => {
-    it("accepts only the pinned host key and the stack's login key, and never prompts", () => {
+    it("accepts only the pinned host key, and never prompts", () => {
         assert.deepEqual(
             sshArguments(
                 { ssh: ["-i", ".state/dev/login-key", "admin@172.30.0.11"] },
@@ -19,10 +19,6 @@ describe("sshArguments", () => {
                 "StrictHostKeyChecking=yes",
                 "-o",
                 "GlobalKnownHostsFile=none",
-                "-o",
-                "IdentitiesOnly=yes",
-                "-o",
-                "IdentityAgent=none",
                 "-o",
                 "ConnectTimeout=5",
                 "-o",

@@ -43,6 +43,15 @@ describe("the files of a cluster", () => {
         assert.ok(!existsSync(join(stack.folder, "proxy-command")));
     });
 
+    it("lose the login key when the cluster switches to an SSH agent", () => {
+        write(outputsWithAccess(1, { loginKey: "key", machines: overAdmin }));
+
+        write(outputsWithAccess(1, { loginKey: "", machines: overAdmin }));
+
+        assert.ok(!existsSync(join(stack.folder, "login-key")));
+        assert.doesNotMatch(read("proxy-command"), /login-key|IdentitiesOnly/);
+    });
+
     it("stay if the stack has no outputs", () => {
         write(outputsWithAccess(1, { loginKey: "key", machines: overAdmin }));
 

@@ -6,7 +6,8 @@ import { parseCluster } from "../../../cli/stack/parseCluster";
 import { describedBy } from "../../support/describedBy";
 import { seenCluster, stackOutputs } from "../../support/seenCluster";
 
-const login = ["-i", "login-key", "-o", "UserKnownHostsFile=known_hosts"];
+const onlyKey = ["-o", "IdentitiesOnly=yes", "-o", "IdentityAgent=none"];
+const login = [...onlyKey, "-i", "login-key", "-o", "UserKnownHostsFile=known_hosts"];
 
 describe("the description of a cluster without the output access", () => {
     it("comes from the stack's outputs", () => {

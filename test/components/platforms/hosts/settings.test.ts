@@ -216,10 +216,19 @@ describe("machines that are there", () => {
             title: "there is no key",
             given: { hosts: machines, hostsKey: "" },
             expected: [
-                "hostsKey: the SSH private key for all machines is missing; npm run pulumi -- config set --secret hostsKey < FILE",
+                "hostsKey: the SSH private key for all machines is missing; npm run pulumi -- config set --secret hostsKey < FILE, or set hostsAgent to true to use your SSH agent",
             ],
         },
+        {
+            title: "there is both a key and an agent",
+            given: { hosts: machines, hostsAgent: true },
+            expected: ["hostsAgent: cannot be combined with hostsKey; remove one of them"],
+        },
     ];
+    it("need no key with an agent", () => {
+        assert.equal(configOf({ ...small, hosts: machines, hostsKey: "", hostsAgent: true }).hostsAgent, true);
+    });
+
     for (const { title, given, expected } of bad) {
         it(`are refused when ${title}`, () => {
             assert.deepEqual(problemsOf({ ...small, ...given }), expected);
