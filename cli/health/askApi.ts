@@ -88,7 +88,9 @@ export function callApi(
     return new Promise((resolve, reject) => {
         const headers = patch === undefined ? {} : { "content-type": "application/merge-patch+json" };
         const signal = AbortSignal.timeout(limitMilliseconds);
-        const call = request(new URL(path, server), { ...credentials, method, headers, signal });
+        // The cluster's CA may be an intermediate one, and the kubeconfig does not have its root.
+        const options = { ...credentials, allowPartialTrustChain: true, method, headers, signal };
+        const call = request(new URL(path, server), options);
         call.once("error", (error) => {
             const isTimeout = error.name === "AbortError" || error.name === "TimeoutError";
             reject(isTimeout ? new Error(`${server} did not respond within ${limitMilliseconds / 1000} s`) : error);

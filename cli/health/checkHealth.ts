@@ -1,5 +1,6 @@
 import type { Described } from "../stack/described";
 import { type Finding, severities } from "./finding";
+import { observedNote, withManualAdvice } from "./observed";
 import { addonRule } from "./rules/addons";
 import { certificateRule } from "./rules/certificates";
 import { driftRule } from "./rules/drift";
@@ -13,6 +14,7 @@ import { networkRule } from "./rules/network";
 import { nodeRule } from "./rules/nodes";
 import { objectRule } from "./rules/objects";
 import { riskRule } from "./rules/risks";
+import { rotationRule } from "./rules/rotation";
 import { snapshotRule } from "./rules/snapshots";
 import { virtualAddressRule } from "./rules/virtualAddress";
 import type { Limits, Rule } from "./rules/rule";
@@ -28,6 +30,7 @@ const rules: readonly Rule[] = [
     loadBalancerRule,
     virtualAddressRule,
     certificateRule,
+    rotationRule,
     driftRule,
     installationRule,
     labelRule,
@@ -35,8 +38,23 @@ const rules: readonly Rule[] = [
     riskRule,
 ];
 
+/** The rules that look for what the program installs, which an observed cluster need not have. */
+const managedOnly: readonly Rule[] = [driftRule, installationRule, labelRule, objectRule];
+
 /** Runs all health rules and returns their findings, the most severe first. */
 export function checkHealth(described: Described, seen: Observation, limits: Limits): Finding[] {
+    const findings = (described.isObserved ? checkObserved : checkManaged)(described, seen, limits);
+    return severities.flatMap((severity) => findings.filter((finding) => finding.severity === severity));
+}
+
+function checkObserved(described: Described, seen: Observation, limits: Limits): Finding[] {
+    const findings = rules
+        .filter((rule) => !managedOnly.includes(rule))
+        .flatMap((rule) => rule(described, seen, limits));
+    return [observedNote, ...findings.map(withManualAdvice)];
+}
+
+function checkManaged(described: Described, seen: Observation, limits: Limits): Finding[] {
     const lost = lostMachineRule(described, seen, limits);
     const all = [
         ...lost,
@@ -45,8 +63,7 @@ export function checkHealth(described: Described, seen: Observation, limits: Lim
             .filter(({ subject, fixes }) => fixes === undefined || !lost.some((each) => each.subject === subject)),
     ];
     const obstacle = all.find(({ preventsRepair }) => preventsRepair);
-    const findings = obstacle === undefined ? all : all.map((finding) => withoutUnsafeFixes(finding, obstacle));
-    return severities.flatMap((severity) => findings.filter((finding) => finding.severity === severity));
+    return obstacle === undefined ? all : all.map((finding) => withoutUnsafeFixes(finding, obstacle));
 }
 
 /** Starting services and freeing space in etcd do not depend on the configuration, so they are always safe. */

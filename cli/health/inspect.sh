@@ -79,7 +79,7 @@ report_components() {
   fi
   while read -r name tag; do
     ready=yes
-    is_healthy "$name" >/dev/null 2>&1 || ready=no
+    is_component_ready "$name" >/dev/null 2>&1 || ready=no
     line component "$name" "$tag" "$ready"
   done < <(awk '
     NR == FNR { if ($3 == "RUNNING") runs[$1]; next }
@@ -91,6 +91,14 @@ report_components() {
       sub(/.*\//, "", name)
       print name, tag
     }' <(echo "$tasks") <(echo "$containers"))
+}
+
+# The API server's certificate from plain kubeadm is not valid for 127.0.0.1, which curl reports with exit code 60.
+is_component_ready() {
+  is_healthy "$1" && return
+  [[ $? == 60 && $1 == kube-apiserver ]] &&
+    curl --noproxy '*' --silent --fail --max-time 5 --cacert /etc/kubernetes/pki/ca.crt \
+      --resolve kubernetes:6443:127.0.0.1 https://kubernetes:6443/readyz
 }
 
 # Prints the path and content of each certificate, but not the private keys that some of the files also contain.

@@ -37,6 +37,8 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
     const effects = announcementsIn(preview.diagnostics).flatMap(({ effect }) => effect ?? []);
     const announced = effects.filter(({ removes }) => !removes).map(happeningOf);
     const removals = effects.filter(({ removes }) => removes);
+    // An adoption creates the resources of machines and addons that are already running.
+    const adopts = effects.some(({ cause }) => cause === "adoption");
     const members = preview.steps.filter(({ urn }) => typeOf(urn) === "kubeadm:index:EtcdMember");
     const balancers = preview.steps.filter(
         ({ op, urn }) => op === "create" && typeOf(urn) === "kubeadm:index:LoadBalancer",
@@ -44,14 +46,15 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
     const joining = [...balancers.map(({ urn }) => machineOf(urn)), ...newNodes(preview.steps)].sort(byNumber);
     return [
         ...clusterDeletion(preview.steps),
+        ...(adopts ? [] : firstSnapshots(preview.steps)),
         ...inUpdateOrder([
             ...announced,
             ...(affectsAllMachines(announced) ? [] : repeatedSteps(preview, announced)),
-            ...group(members, "create", "joins etcd as a new member"),
-            ...(joining.length === 0 ? [] : [happening(joining, "joins the cluster")]),
+            ...(adopts ? [] : group(members, "create", "joins etcd as a new member")),
+            ...(adopts || joining.length === 0 ? [] : [happening(joining, "joins the cluster")]),
         ]),
         ...(affectsAllMachines(announced) ? [] : uploadChanges(preview.steps)),
-        ...addonChanges(preview.steps),
+        ...(adopts ? adoptedAddons : addonChanges)(preview.steps),
         ...optionalAddonChanges(preview.steps).map(({ what, noticed }) => ({
             ...happening([wholeCluster], what),
             noticed,
@@ -124,6 +127,24 @@ function repeatedSteps(cluster: ClusterSteps, announced: readonly Happening[]): 
         bySteps.set(list, [...(bySteps.get(list) ?? []), node]);
     }
     return [...bySteps].map(([list, nodes]) => happening(nodes.sort(byNumber), list)).sort(byFirstNode);
+}
+
+/** The snapshots of the first update with `adoption: observe`. */
+function firstSnapshots(steps: readonly Step[]): Happening[] {
+    const nodes = steps
+        .filter(({ op }) => op === "create")
+        .flatMap(({ urn }) => /^(.+)-first-snapshot$/.exec(nameOf(urn))?.[1] ?? []);
+    return nodes.length === 0 ? [] : [happening(nodes.sort(byNumber), "takes an etcd snapshot, nothing restarts")];
+}
+
+/** The preview cannot tell which addons an adopted cluster has already. */
+function adoptedAddons(steps: readonly Step[]): Happening[] {
+    return steps
+        .filter(({ urn, op }) => typeOf(urn) === "kubeadm:index:Addon" && op === "create" && !isOptionalAddon(urn))
+        .filter(({ newState }) => (newState?.inputs?.["manifest"] ?? "") !== "")
+        .map(({ urn }) =>
+            happening([wholeCluster], `${nameOf(urn)} is managed from now on, and is installed or updated if needed`),
+        );
 }
 
 /** Machines on which the upload of etcd snapshots to S3 is enabled, reconfigured or disabled. */

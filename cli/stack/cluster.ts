@@ -7,7 +7,8 @@ import type { Role } from "../../components/machine/machine";
 export interface Login {
     /** `user@host` or `ssh://user@host:port`. */
     readonly destination: string;
-    readonly keyFile: "login-key" | "admin-key";
+    /** Undefined if the SSH agent has the key. */
+    readonly keyFile: "login-key" | "admin-key" | undefined;
 }
 
 export interface ClusterMachine extends Login {

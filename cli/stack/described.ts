@@ -1,4 +1,5 @@
 import type { Role } from "../../components/machine/machine";
+import type { Rotation } from "../../config/values/rotation";
 import type { Cluster, ClusterMachine } from "./cluster";
 import type { Inventory } from "./inventory";
 import { loginArguments, type SshTarget } from "./ssh";
@@ -30,6 +31,9 @@ export interface Described {
      * Present if each machine should have an ownership file, which marks it as used by this cluster (platform `hosts`).
      */
     readonly claimsMachines?: true;
+    /** Present if the cluster is adopted, but the configuration has not been applied to its nodes yet. */
+    readonly isObserved?: true;
+    readonly unfinishedRotation?: Rotation;
     /** The version of external etcd. */
     readonly etcdVersion?: string;
     /** Absent if only the stack outputs were read. Objects, labels and taints are then not checked. */
@@ -66,7 +70,20 @@ export function describeCluster(cluster: Cluster, keyFolder: string): Described 
         etcdMembers: etcdMachines(cluster, machines).map(({ name }) => name),
         ...(facts.platform === "hosts" ? { claimsMachines: true as const } : {}),
         ...(facts.etcdVersion === undefined ? {} : { etcdVersion: facts.etcdVersion }),
+        ...(facts.adoption === "observe" ? { isObserved: true as const } : {}),
+        ...(facts.rotation === undefined || facts.rotation.phase === "finish"
+            ? {}
+            : { unfinishedRotation: facts.rotation }),
     };
+}
+
+/** Throws if the cluster is only observed. For commands that change nodes. */
+export function requireManaged({ isObserved }: Described, command: string): void {
+    if (isObserved) {
+        throw new Error(
+            `${command} is refused, because the cluster is only observed; set adoption to manage and run npm start first (docs/tasks/adopt.md)`,
+        );
+    }
 }
 
 /** The machines that run an etcd member. */

@@ -3,6 +3,7 @@ import { withUnixLineEnds } from "../../base/yamlInput";
 import { stripProjectPrefix } from "../../config/misread";
 import { projectName } from "../../config/projectName";
 import { bareVersion } from "../../config/values/version";
+import type { Facts } from "./cluster";
 import type { State } from "./state";
 
 /** Basic data from Pulumi.STACK.yaml and the Pulumi state. An empty string means "none". */
@@ -20,6 +21,8 @@ export interface StackSummary {
     readonly protectedResources: string;
     readonly encryptedKeys: string;
     readonly secretsProvider: string;
+    /** Present if the stack adopts a cluster, and no update with `adoption: manage` has completed. */
+    readonly isAdopting?: true;
 }
 
 interface StackFile {
@@ -45,7 +48,9 @@ export function summarize(fileText: string | undefined, { resources, secretsProv
         const value = entries.find(([key]) => stripProjectPrefix(key, projectName) === name)?.[1] ?? "";
         return typeof value === "string" || typeof value === "number" ? String(value).trim() : ifNotText;
     };
-    const facts = resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.outputs?.facts;
+    const facts: Partial<Facts> | undefined = resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.outputs
+        ?.facts;
+    const isAdopting = facts ? facts.adoption === "observe" : configured("adoption") !== "";
     const deployed = platformComponents.find(([, component]) => resources.some(({ type }) => type === component))?.[0];
     const defaultPlatform = file === undefined || file.environment !== undefined ? "unknown" : "local";
     return {
@@ -62,6 +67,7 @@ export function summarize(fileText: string | undefined, { resources, secretsProv
             .flatMap(([key, value]) => (isEncrypted(value) ? [stripProjectPrefix(key, projectName) ?? key] : []))
             .join(", "),
         secretsProvider,
+        ...(isAdopting ? { isAdopting } : {}),
     };
 }
 

@@ -60,7 +60,7 @@ export function saveState(stack: Stack, exported: string): void {
  * Copies the stack's files, except unencrypted credentials, to a new archive folder, and prints what it contains. No
  * later destroy changes that folder.
  */
-export function archiveFiles(stack: Stack, wasDestroyed: boolean): void {
+export function archiveFiles(stack: Stack, wasDestroyed: boolean, keepsCluster = false): void {
     const { folder, file } = stack;
     const archive = mkdtempSync(`${folder}@${new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "")}-`);
     for (const name of plainCredentials) {
@@ -82,7 +82,9 @@ export function archiveFiles(stack: Stack, wasDestroyed: boolean): void {
             ? "  passphrase  decrypts the stack's secrets"
             : "  (your own passphrase or key is not included; keep it, since it decrypts the stack's secrets)",
         ...(existsSync(join(archive, "backups")) ? ["  backups/    the snapshots of etcd"] : []),
-        ...(hasState ? ['To bring the cluster back, see "Undo npm stop" in docs/tasks/state.md.'] : []),
+        ...(hasState && !keepsCluster
+            ? ['To bring the cluster back, see "Undo npm stop" in docs/tasks/state.md.']
+            : []),
     ];
     console.log(lines.join("\n"));
 }

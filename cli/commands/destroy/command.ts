@@ -6,10 +6,11 @@ export const destroyCommand: CommandDefinition = {
     name: "destroy",
     summary: "destroy the cluster (npm stop)",
     description:
-        "Destroys the cluster and removes its stack. On the platforms hosts and aws, it asks for confirmation if run in a terminal, and archives the last Pulumi state, its passphrase and the backups.",
+        "Destroys the cluster and removes its stack. On the platforms hosts and aws, it asks for confirmation if run in a terminal, and archives the last Pulumi state, its passphrase and the backups. A cluster that is only observed keeps running, as with --keep-cluster.",
     examples: [
         ["", "Destroy the cluster of stack dev"],
         ["--stack staging --dry-run", "Show what would be deleted"],
+        ["--stack prod --keep-cluster", "Stop managing a cluster, and leave it running"],
     ],
     exitCodes: {
         0: "destroyed, or there was nothing to destroy",
@@ -17,7 +18,10 @@ export const destroyCommand: CommandDefinition = {
     },
     errorCode: 1,
     configure: (command) => {
-        command.option("--dry-run", "only preview the destroy").option("-y, --yes", "skip the confirmation prompt");
+        command
+            .option("--dry-run", "only preview the destroy")
+            .option("--keep-cluster", "archive and remove the stack, but change no machine; only for platform hosts")
+            .option("-y, --yes", "skip the confirmation prompt");
         addSourceOptions(command);
     },
     run: async (stack, command) => (await import("./main.js")).destroy(stack, command.opts<DestroyOptions>()),

@@ -14,11 +14,13 @@ import { recoverFromKill } from "../../stack/recover";
 import { requireProgram, type Stack } from "../../stack/stack";
 import type { StackSummary } from "../../stack/summary";
 import { archiveFiles, needsArchive, removeFiles, savedStateFile, saveState } from "./archive";
+import { removeStackOnly } from "./keepCluster";
 import { refuseLoadBalancers } from "./loadBalancers";
 
 export interface DestroyOptions extends SourceOptions {
     readonly yes?: true;
     readonly dryRun?: true;
+    readonly keepCluster?: true;
 }
 
 /** Destroys the cluster and removes the stack. Archives the stack's files first, unless the cluster was disposable. */
@@ -28,30 +30,56 @@ export async function destroy(stack: Stack, options: DestroyOptions): Promise<nu
     if (found === undefined) {
         console.error(`no state of stack ${stack.name} was found, so Pulumi has nothing to destroy`);
     }
+    const summary = found ?? readSummary(stack, "");
+    const keepsCluster = shouldKeepCluster(summary, options);
     // npm sets this variable if the user runs their own wrapper script with `npm run SCRIPT --dry-run`.
     if (options.dryRun === true || process.env["npm_config_dry_run"] === "true") {
-        if (found !== undefined) {
+        if (found !== undefined && keepsCluster) {
+            console.log(`stack ${stack.name} would be archived and removed; its cluster would keep running`);
+        } else if (found !== undefined) {
             await runPulumi(stack, ["destroy", "--preview-only", "--suppress-outputs"]);
         }
         console.log("dry run: nothing was destroyed");
         return 0;
     }
     if (found !== undefined) {
-        await destroyResources(stack, found, options);
+        await (keepsCluster
+            ? removeStackOnly(stack, found, options.yes === true)
+            : destroyResources(stack, found, options));
     }
-    const summary = found ?? readSummary(stack, "");
     if (existsSync(stack.folder)) {
         await removeUnrecordedContainers(stack, summary);
         if (needsArchive(stack, summary)) {
-            archiveFiles(stack, found !== undefined);
+            archiveFiles(stack, found !== undefined, keepsCluster);
         }
         removeFiles(stack);
+    }
+    if (keepsCluster) {
+        console.log(
+            "no machine was changed, and the cluster keeps running; to manage it again, see docs/tasks/adopt.md",
+        );
+        return 0;
     }
     if (await isDockerRunning()) {
         await stopOwnDocker();
     }
     console.log(`stopped; downloaded and built software stays in ${cacheFolder()}`);
     return 0;
+}
+
+/**
+ * An unfinished adoption always keeps the cluster: a failed update with `adoption: manage` may have claimed some
+ * machines, which `pulumi destroy` would reset.
+ */
+function shouldKeepCluster({ platform, isAdopting }: StackSummary, { keepCluster }: DestroyOptions): boolean {
+    // npm takes the flag for itself in `npm stop --keep-cluster`.
+    const isAsked = keepCluster === true || process.env["npm_config_keep_cluster"] === "true";
+    if (isAsked && platform !== "hosts") {
+        throw new Error(
+            `--keep-cluster is only for platform hosts, and this stack has platform ${platform}; nothing was changed`,
+        );
+    }
+    return isAsked || (isAdopting === true && platform === "hosts");
 }
 
 /**

@@ -1,6 +1,7 @@
 import { setTimeout } from "node:timers/promises";
 import { askMachine } from "../../health/askMachine";
 import { look } from "../../health/look";
+import { requireManaged } from "../../stack/described";
 import { openCluster } from "../../stack/openCluster";
 import { inProjectTerms, type Stack } from "../../stack/stack";
 import { withTunnel } from "../../stack/tunnel";
@@ -13,6 +14,7 @@ const limitMinutes = 20;
 /** Reboots the named machines, or all of them. If the list is empty, reboots the machines that need it. */
 export async function reboot(stack: Stack, named: readonly string[] | "all"): Promise<void> {
     const opened = await openCluster(stack);
+    requireManaged(opened.described, "reboot");
     const { described, cluster } = opened;
     const say = (line: string): void => {
         console.log(inProjectTerms(stack, line));

@@ -5,6 +5,7 @@ import { checkHealth } from "../../health/checkHealth";
 import { look } from "../../health/look";
 import { defaultLimits } from "../../health/rules/rule";
 import { isConfirmed } from "../../stack/confirm";
+import { requireManaged } from "../../stack/described";
 import { openWithInventory } from "../../stack/openCluster";
 import { inProjectTerms, type Stack } from "../../stack/stack";
 import { withTunnel } from "../../stack/tunnel";
@@ -19,6 +20,7 @@ export interface RepairOptions {
 /** Repairs what `status` finds, and returns the exit code. */
 export async function repair(stack: Stack, { yes, dryRun }: RepairOptions): Promise<number> {
     const opened = await openWithInventory(stack);
+    requireManaged(opened.described, "repair");
     const say = (text: string): void => {
         console.log(inProjectTerms(stack, text));
     };

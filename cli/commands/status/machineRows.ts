@@ -97,8 +97,8 @@ export interface DriftRow {
     readonly changed: readonly ChangedFile[];
 }
 
-export function driftRows({ machines }: Described, seen: Observation, healthIn: HealthIn): DriftRow[] {
-    return machines
+export function driftRows({ machines, isObserved }: Described, seen: Observation, healthIn: HealthIn): DriftRow[] {
+    return (isObserved ? [] : machines)
         .filter(({ role }) => role !== "bastion")
         .map(({ name: machine }) => {
             const report = reportOf(seen, machine);

@@ -43,7 +43,7 @@ export async function up(stack: Stack, options: UpOptions, args: readonly string
     if (shouldAsk(summary, hasYesFlag)) {
         await confirmUpdate(stack, flags);
     }
-    if (isFirstRun) {
+    if (isFirstRun && !isAdopted(summary)) {
         say("All software is installed. Pulumi now creates the cluster, which takes about 2 min:");
     }
     // With policies enabled, run a preview first. Otherwise a violation would stop `pulumi up` halfway.
@@ -60,6 +60,10 @@ export async function up(stack: Stack, options: UpOptions, args: readonly string
     ]);
     await showResult(stack);
     return 0;
+}
+
+function isAdopted({ values }: StackSummary): boolean {
+    return values["adoption"] !== undefined;
 }
 
 /** Runs all checks, installs what is missing, and creates the stack. */
@@ -88,7 +92,7 @@ async function prepare(
         await preparePlatform(source, summary);
         return isNew;
     });
-    if (isNewInUserBackend) {
+    if (isNewInUserBackend && !isAdopted(summary)) {
         await confirmNewStack(stack, shouldAsk(summary, hasYesFlag));
     }
     await ensureStack(stack, options.reviewed === undefined ? "create" : "find");

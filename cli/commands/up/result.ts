@@ -29,11 +29,18 @@ export async function showResult(stack: Stack): Promise<void> {
         },
     );
     const npm = qualifiedName === "dev" ? "npm" : `PULUMI_STACK=${qualifiedName} npm`;
+    const [edit, stop] =
+        cluster.facts.adoption === "observe"
+            ? [
+                  "manage      the cluster is only observed; set adoption to manage in",
+                  `let go      ${npm} stop, which leaves the cluster running`,
+              ]
+            : ["change      edit", `stop        ${npm} stop`];
     console.log(`
   endpoint    https://${cluster.endpoint} for the nodes, ${/^ *server: (.*)/m.exec(cluster.kubeconfig)?.[1] ?? ""} for you
   kubeconfig  .state/${name}/kubeconfig
   look        ${npm} run kubectl -- get pods --all-namespaces
               ${npm} run pulumi -- stack output sshCommands
-  change      edit Pulumi.${name}.yaml, ${npm} run review, then ${npm} start
-  stop        ${npm} stop`);
+  ${edit} Pulumi.${name}.yaml, ${npm} run review, then ${npm} start
+  ${stop}`);
 }

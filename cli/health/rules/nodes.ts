@@ -22,7 +22,7 @@ export const nodeRule: Rule = (described, seen) => {
             : [...unlistedNodes(described, nodes, seen.at), ...conditions(described, nodes, seen)]),
         ...uninitialized(nodes ?? [], seen.at),
         ...nodesOf(described).flatMap((machine) => [
-            ...versions(machine, seen),
+            ...versions(described, machine, seen),
             ...components(machine, seen),
             ...shutdown(machine, seen),
         ]),
@@ -165,7 +165,7 @@ export function kubeletVersion({ name }: DescribedMachine, seen: Observation): s
     return reported ?? valueOf(seen.api)?.nodes.find((node) => node.name === name)?.kubeletVersion ?? "";
 }
 
-function versions(machine: DescribedMachine, seen: Observation): Finding[] {
+function versions({ isObserved }: Described, machine: DescribedMachine, seen: Observation): Finding[] {
     const running = [
         ["kubelet", kubeletVersion(machine, seen)],
         ...(reportOf(seen, machine.name)?.components ?? []).map(({ name, tag }) => [name, withoutV(tag)]),
@@ -173,7 +173,7 @@ function versions(machine: DescribedMachine, seen: Observation): Finding[] {
     return running
         .filter(([, version]) => version !== "" && version !== machine.version)
         .map(([name = "", version = ""]) => ({
-            severity: "wrong",
+            severity: isObserved ? "note" : "wrong",
             section: "nodes",
             subject: machine.name,
             what: `${name} ${version} is running, but ${machine.version ?? "none"} is configured`,

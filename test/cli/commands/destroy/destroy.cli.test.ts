@@ -188,6 +188,60 @@ describe("npm stop", () => {
         });
     }
 
+    describe("of a cluster on existing machines", () => {
+        function deployed(adoption: string | undefined, provider = "passphrase"): void {
+            const outputs = adoption === undefined ? {} : { facts: { adoption } };
+            const resources = [{ urn: "stack", type: "pulumi:pulumi:Stack", outputs }];
+            write("Pulumi.dev.yaml", "config:\n  pulumi-kubeadm:platform: hosts\n  pulumi-kubeadm:adoption: manage\n");
+            write("exported", JSON.stringify({ deployment: { resources, secrets_providers: { type: provider } } }));
+            stub(
+                "pulumi",
+                `${pulumi}\ncase $* in *"stack export"*) cat "$FOLDER/exported" ;; *"stack import"*) cat >"$FOLDER/imported" ;; esac`,
+            );
+            startedHere();
+        }
+
+        for (const [title, adoption, flags, env] of [
+            ["with --keep-cluster", "manage", ["--keep-cluster"], {}],
+            ["if npm took that flag", "manage", [], { npm_config_keep_cluster: "true" }],
+            ["until an update has managed the cluster", "observe", [], {}],
+            ["if the first update of an adoption failed", undefined, [], {}],
+        ] as const) {
+            it(`only archives and removes the stack ${title}`, () => {
+                deployed(adoption);
+
+                const run = stop(env, ...flags);
+
+                assert.equal(run.status, 0, run.stderr);
+                assert.deepEqual(destroying(), ["stack rm --yes"]);
+                assert.match(run.stdout, /state\.json[^]*the cluster keeps running/);
+                assert.equal(existsSync(join(folder, ".state/dev")), false);
+            });
+        }
+
+        it("destroys an adopted cluster that is managed", () => {
+            deployed("manage");
+
+            assert.equal(stop().status, 0);
+            assert.deepEqual(destroying(), destroyed);
+        });
+
+        it("empties a stack in Pulumi Cloud, whose key the archive needs", () => {
+            deployed("manage", "service");
+
+            assert.equal(stop({}, "--keep-cluster").status, 0);
+            assert.deepEqual(destroying(), []);
+            assert.match(readFileSync(join(folder, "imported"), "utf8"), /"resources":\[].*"service"/);
+        });
+
+        it("refuses --keep-cluster on another platform", () => {
+            startedHere();
+
+            assert.match(stop({}, "--keep-cluster").stderr, /only for platform hosts/);
+            assert.deepEqual(destroying(), []);
+        });
+    });
+
     describe("of a cluster on AWS", () => {
         beforeEach(() => {
             write("Pulumi.dev.yaml", "config:\n  pulumi-kubeadm:platform: aws\n");

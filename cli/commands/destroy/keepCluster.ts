@@ -1,0 +1,29 @@
+import { isConfirmed, shouldAsk } from "../../stack/confirm";
+import { pulumiOutput, runPulumi } from "../../stack/pulumi";
+import { recoverFromKill } from "../../stack/recover";
+import type { Stack } from "../../stack/stack";
+import type { StackSummary } from "../../stack/summary";
+import { saveState } from "./archive";
+
+/** Saves the Pulumi state and removes the stack. Deletes no resource, so nothing runs on any machine. */
+export async function removeStackOnly(stack: Stack, summary: StackSummary, hasYesFlag: boolean): Promise<void> {
+    const question =
+        `This archives and removes stack ${stack.qualifiedName}. Its cluster keeps running, and no machine is changed.\n` +
+        `Type the stack's name, ${stack.name}, to remove it:`;
+    if (shouldAsk(summary, hasYesFlag) && !(await isConfirmed(question, stack.name))) {
+        throw new Error("not confirmed, so nothing was changed");
+    }
+    await recoverFromKill(stack);
+    const exported = await pulumiOutput(stack, ["stack", "export"]);
+    if (summary.resources > 0) {
+        saveState(stack, exported);
+    }
+    if (summary.secretsProvider !== "service") {
+        await runPulumi(stack, ["stack", "rm", "--yes", "--force", "--preserve-config"]);
+        return;
+    }
+    const state = JSON.parse(exported) as { readonly deployment: object };
+    const deployment = { ...state.deployment, resources: [], pending_operations: [] };
+    await pulumiOutput(stack, ["stack", "import"], JSON.stringify({ ...state, deployment }));
+    console.log("the empty stack stays in Pulumi Cloud, because the archived state is encrypted with that stack's key");
+}

@@ -1,0 +1,21 @@
+import type { Finding } from "./finding";
+
+export const observedNote: Finding = {
+    severity: "note",
+    section: "cluster",
+    subject: "cluster",
+    what: "is only observed: updates leave its nodes as they are, and drift is not checked",
+    repair: "to manage it, set adoption to manage, then run npm run review and npm start (docs/tasks/adopt.md)",
+};
+
+/** Advice that needs a managed cluster, or that would reset or remove a node. */
+const changesNodes = /npm (start|run repair|run reboot)|\breplac|member remove|delete node/;
+
+/** A finding of an observed cluster. It has no fixes, and its advice ends before the first change of a node. */
+export function withManualAdvice({ severity, section, subject, what, repair }: Finding): Finding {
+    const clauses = repair.split("; ");
+    const end = clauses.findIndex((clause) => changesNodes.test(clause));
+    const advice =
+        end === -1 ? clauses : [...clauses.slice(0, end), "fix this by hand, since the cluster is only observed"];
+    return { severity, section, subject, what, repair: advice.join("; ") };
+}

@@ -1,0 +1,18 @@
+import type { Rule } from "./rule";
+
+/** Reminds of a key rotation that is not finished. */
+export const rotationRule: Rule = ({ unfinishedRotation }) => {
+    if (unfinishedRotation === undefined) {
+        return [];
+    }
+    const { version, phase } = unfinishedRotation;
+    return [
+        {
+            severity: "note",
+            section: "certificates",
+            subject: "cluster",
+            what: `the key rotation to version ${version} is in phase ${phase}, so the old keys are still accepted`,
+            repair: `set rotation.phase to ${phase === "trust" ? "sign" : "finish"}, then run npm run review and npm start (docs/tasks/keys.md)`,
+        },
+    ];
+};
