@@ -20,7 +20,7 @@ export class ApiClient {
         const { ca, cert, key, server: own } = accessOf(readFileSync(kubeconfigFile, "utf8"));
         this.server = server ?? own;
         this.agent = new Agent({
-            secureContext: createSecureContext({ ca, cert, key }),
+            secureContext: createSecureContext({ ca, cert, key, allowPartialTrustChain: true }),
             keepAlive,
             maxCachedSessions: 0,
         });

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { stringify } from "yaml";
+import { parse, stringify } from "yaml";
 import { software } from "../../../base/software";
 import type { Review } from "../../../cli/review/review";
 import { ensureDocker } from "../../../cli/setup/docker";
@@ -58,13 +58,35 @@ export class LocalCluster {
     private started: Promise<unknown> | undefined;
     private runs = 0;
 
+    /** Without settings, an existing stack file stays as it is. */
     constructor(
         readonly stack: string,
-        private settings: Settings,
+        private settings?: Settings,
     ) {
         this.folder = join(project, ".state", stack);
         this.configFile = join(project, `Pulumi.${stack}.yaml`);
-        this.configure({});
+        if (settings !== undefined) {
+            this.configure({});
+        }
+    }
+
+    /** What the stack file has now, including the keys that commands have added. */
+    configured(): Settings {
+        const { config } = parse(readFileSync(this.configFile, "utf8")) as { config: Settings };
+        return Object.fromEntries(
+            Object.entries(config).map(([key, value]) => [key.replace(/^pulumi-kubeadm:/, ""), value]),
+        );
+    }
+
+    /** Like `configure`, but keeps what commands have written to the stack file. */
+    edit(changes: Settings): void {
+        this.overwrite({ ...this.configured(), ...changes });
+    }
+
+    /** Replaces the whole configuration. */
+    overwrite(settings: Settings): void {
+        this.settings = {};
+        this.configure(settings);
     }
 
     /** Changes the stack's configuration; undefined takes a key out. */
