@@ -4,3 +4,5 @@ config:
   pulumi-kubeadm:workerNodes: 2
   pulumi-kubeadm:ingress: traefik
   pulumi-kubeadm:storage: local-path
+  pulumi-kubeadm:kubeconfigs:
+    app: { role: edit, namespaces: [default] }

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { disableResourceStackTraces } from "./base/stackTraces";
 import { parseFacts } from "./components/changes/clusterFacts";
+import { HiddenOutputs, lastHiddenOutputs } from "./components/changes/hiddenOutputs";
 import { lastOutputsOfStack, resourcesOfStack } from "./components/changes/lastOutputs";
 import { bucketAccessOf } from "./components/etcd/s3/bucket";
 import { createPlatform, platforms } from "./components/platforms/platforms";
@@ -20,7 +21,8 @@ export = async () => {
         Error.stackTraceLimit = 0;
         disableResourceStackTraces();
     }
-    const [last, resources] = await Promise.all([lastOutputsOfStack(), resourcesOfStack()]);
+    const [outputs, resources] = await Promise.all([lastOutputsOfStack(), resourcesOfStack()]);
+    const last = { ...lastHiddenOutputs(resources), ...outputs };
     const config = readConfig(platforms, parseFacts(last.facts)?.kubernetesVersion);
     const { cluster, platform, facts, nodes, access, keyOutput, appsOutput } = await makeCluster({
         config,
@@ -28,23 +30,28 @@ export = async () => {
         resources,
         createPlatform,
     });
+    const admin = {
+        kubeconfig: cluster.kubeconfig,
+        loginKey: platform.loginKey,
+        ...(platform.adminKey === undefined ? {} : { adminKey: platform.adminKey }),
+        access,
+        ...keyOutput,
+        ...(config.etcdSnapshots.to === undefined
+            ? {}
+            : { etcdSnapshotsBucket: pulumi.secret(bucketAccessOf(config)) }),
+    };
+    const isHidden = config.adminOutputs === false && (await new HiddenOutputs("admin-outputs", admin).exists);
     return {
         facts,
-        kubeconfig: cluster.kubeconfig,
         controlPlaneEndpoint: cluster.controlPlaneEndpoint,
         caCertificate: cluster.caCertificate,
         caCertHash: cluster.caCertHash,
         nodes,
         certificatesEnd: cluster.certificatesEnd,
-        loginKey: platform.loginKey,
-        ...(platform.adminKey === undefined ? {} : { adminKey: platform.adminKey }),
         knownHosts: platform.knownHosts,
         sshCommands: cluster.sshCommands,
-        access,
         ...appsOutput,
-        ...keyOutput,
-        ...(config.etcdSnapshots.to === undefined
-            ? {}
-            : { etcdSnapshotsBucket: pulumi.secret(bucketAccessOf(config)) }),
+        ...(cluster.kubeconfigs === undefined ? {} : { kubeconfigs: cluster.kubeconfigs }),
+        ...(isHidden ? {} : admin),
     };
 };

@@ -14,6 +14,14 @@ import { projectName } from "../config/projectName";
 import { messageOf } from "../config/values/readers";
 
 const project = join(packageRoot, "examples", "app");
+const accessSettings = "app-access.yaml";
+
+/** The outputs of the cluster's stack that are used here. */
+interface Outputs {
+    readonly apps?: object;
+    readonly kubeconfig?: string;
+    readonly kubeconfigs?: { readonly app?: string };
+}
 
 main(process.argv.slice(2).join(" ") || "up").catch((error: unknown) => {
     if (!(error instanceof ReportedError)) {
@@ -34,22 +42,46 @@ async function main(action: string): Promise<void> {
     }
     setProgramEnvironment();
     await openStack(cluster);
-    if (action === "up") {
-        await requireAddons(cluster);
-    }
-    await install();
     const name = `${cluster.name}-app`;
     const app: Stack = { ...cluster, name, qualifiedName: name, project, isProgram: false };
-    const flags = ["--yes", "--skip-preview", "--suppress-outputs", "--config-file", await selectStack(app)];
-    const reference = `cluster=organization/${projectName}/${cluster.name}`;
-    await runPulumi(app, [action, ...flags, "--config", reference]);
-    if (action === "up") {
-        console.log(`Open ${(await pulumiOutput(app, ["stack", "output", "url"])).trim()}`);
+    const reference = `organization/${projectName}/${cluster.name}`;
+    if (action === "destroy") {
+        await install();
+        await run("destroy", app, "app.yaml", reference);
+        return;
     }
+    const outputs = JSON.parse(await pulumiOutput(cluster, ["stack", "output", "--json", "--show-secrets"])) as Outputs;
+    requireAddons(cluster, outputs);
+    const hasEntry = outputs.kubeconfigs?.app !== undefined;
+    if (!hasEntry) {
+        reportMissingEntry(cluster, outputs);
+    }
+    await install();
+    if (hasEntry) {
+        await run("up", { ...app, project: join(project, "access") }, accessSettings, reference);
+    }
+    await run("up", app, "app.yaml", hasEntry ? `organization/pulumi-kubeadm-access/${name}` : reference);
+    console.log(`Open ${(await pulumiOutput(app, ["stack", "output", "url"])).trim()}`);
 }
 
-async function requireAddons(cluster: Stack): Promise<void> {
-    const { apps = {} } = JSON.parse(await pulumiOutput(cluster, ["stack", "output", "--json"])) as { apps?: object };
+/** Updates or destroys a stack that reads the outputs of the stack `source`. */
+async function run(action: "up" | "destroy", stack: Stack, settings: string, source: string): Promise<void> {
+    const flags = ["--yes", "--skip-preview", "--suppress-outputs", "--config", `cluster=${source}`];
+    await runPulumi(stack, [action, ...flags, "--config-file", await selectStack(stack, settings)]);
+}
+
+/** Warns that the app gets the administrator's kubeconfig. Throws if that is hidden, or if the app's own was revoked. */
+function reportMissingEntry(cluster: Stack, { kubeconfig }: Outputs): void {
+    const remedy = `set kubeconfigs: {app: {role: edit, namespaces: [default]}} in Pulumi.${cluster.name}.yaml, and run npm start`;
+    if (kubeconfig === undefined || existsSync(join(cluster.folder, accessSettings))) {
+        throw new Error(`the cluster has no kubeconfig for the app; ${remedy}`);
+    }
+    console.error(
+        `warning: the app's state gets the administrator's kubeconfig and the SSH key; to avoid that, ${remedy}`,
+    );
+}
+
+function requireAddons(cluster: Stack, { apps = {} }: Outputs): void {
     if (!("httpUrl" in apps && "storageClass" in apps)) {
         throw new Error(
             `the app needs ingress: traefik and storage: local-path; set them in Pulumi.${cluster.name}.yaml, and run npm start`,
@@ -67,11 +99,11 @@ async function install(): Promise<void> {
 }
 
 /**
- * Creates the app's stack if it is missing, and returns the path of its settings. They belong to the cluster's
+ * Creates a stack if it is missing, and returns the path of its settings. They belong to the cluster's
  * passphrase, so they are moved to the cluster's folder, which `npm stop` deletes.
  */
-async function selectStack(app: Stack): Promise<string> {
-    const [created, file] = [join(project, `Pulumi.${app.name}.yaml`), join(app.folder, "app.yaml")];
+async function selectStack(app: Stack, settings: string): Promise<string> {
+    const [created, file] = [join(app.project, `Pulumi.${app.name}.yaml`), join(app.folder, settings)];
     rmSync(created, { force: true });
     await pulumiOutput(app, ["stack", "select", "--create"]);
     replaceFile(file, readIfPresent(file) || readIfPresent(created));

@@ -64,7 +64,11 @@ describe("Pulumi.dev.yaml", () => {
 
         assert.deepEqual(
             parseConfig(platforms, "dev", textsOf(Object.fromEntries(own))),
-            parseConfig(platforms, "dev", { ingress: "traefik", storage: "local-path" }),
+            parseConfig(platforms, "dev", {
+                ingress: "traefik",
+                storage: "local-path",
+                kubeconfigs: JSON.stringify({ app: { role: "edit", namespaces: ["default"] } }),
+            }),
         );
     });
 });

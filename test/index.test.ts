@@ -79,9 +79,9 @@ describe("the program", () => {
             "nodes",
             "sshCommands",
         ]);
-        assert.equal(await pulumi.isSecret(outputs.kubeconfig), true);
-        assert.equal(await pulumi.isSecret(outputs.loginKey), true);
-        assert.equal(await pulumi.isSecret(outputs.access), true);
+        assert.equal(await pulumi.isSecret(pulumi.output(outputs.kubeconfig)), true);
+        assert.equal(await pulumi.isSecret(pulumi.output(outputs.loginKey)), true);
+        assert.equal(await pulumi.isSecret(pulumi.output(outputs.access)), true);
     });
 
     it("keeps the login of the snapshots' bucket secret", async () => {

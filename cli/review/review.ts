@@ -2,6 +2,7 @@ import { announcementsIn } from "../../components/changes/announcement";
 import { type ClusterPreview, splitByCluster, type SplitPreview, withoutPrefix } from "./clusters";
 import { type DocumentChange, documentChanges } from "./documents";
 import { type Happening, happenings, otherHappenings } from "./happenings";
+import { kubeconfigChanges } from "./kubeconfigs";
 import { inCluster } from "./names";
 import { checksums } from "./plan";
 import { nameOf, type Preview, type Step } from "./preview";
@@ -90,8 +91,9 @@ function labelOf({ components }: SplitPreview, name: string | undefined): string
 function changesOf(part: ClusterPreview, cluster: string | undefined): Pick<Review, "happens" | "documents"> {
     const own = withoutPrefix(part);
     const label = cluster === undefined ? {} : { cluster };
+    const happens = [...happenings({ ...own, diagnostics: part.diagnostics }), ...kubeconfigChanges(own.steps)];
     return {
-        happens: happenings({ ...own, diagnostics: part.diagnostics }).map((each) => ({ ...label, ...each })),
+        happens: happens.map((each) => ({ ...label, ...each })),
         documents: documentChanges(own).map((each) => ({ ...label, ...each })),
     };
 }

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { hiddenOutputsType } from "../../base/hiddenOutputsType";
 import type { Cluster, ClusterOutputs, ExportedResource } from "./cluster";
 import { parseCluster } from "./parseCluster";
 import { pulumiOutput } from "./pulumi";
@@ -18,17 +19,22 @@ const signature = "4dabf18193072939515e22adb298388d";
 /** Reads the stack's cluster, or the one that `--cluster` names. Call `connect` first. */
 export async function findCluster(stack: Stack): Promise<Cluster> {
     const candidates = stack.isProgram
-        ? [
-              {
-                  component: undefined,
-                  outputs: parseJson(
-                      await pulumiOutput(stack, ["stack", "output", "--json", "--show-secrets"]),
-                  ) as ClusterOutputs,
-              },
-          ]
+        ? [{ component: undefined, outputs: await programOutputs(stack) }]
         : clustersInExport(await pulumiOutput(stack, ["stack", "export", "--show-secrets"]));
     const { outputs, component } = chooseCluster(candidates, stack);
     return parseCluster(outputs, component);
+}
+
+/** Reads the stack outputs, and the larger state only if `adminOutputs: false` has moved the credentials there. */
+async function programOutputs(stack: Stack): Promise<ClusterOutputs> {
+    const outputs = parseJson(
+        await pulumiOutput(stack, ["stack", "output", "--json", "--show-secrets"]),
+    ) as ClusterOutputs;
+    if (!outputs.facts || outputs.access || outputs.kubeconfig !== undefined) {
+        return outputs;
+    }
+    const all = resourcesInExport(await pulumiOutput(stack, ["stack", "export", "--show-secrets"]));
+    return all.find(({ type }) => type === stackType)?.outputs ?? outputs;
 }
 
 /**
@@ -54,9 +60,14 @@ export async function findClusterResources(stack: Stack): Promise<{ cluster: Clu
     return { cluster: parseCluster(outputs, component), resources: all.filter(({ urn }) => urns.has(urn)) };
 }
 
+/** The current resources. The outputs of the stack include those that `adminOutputs: false` hides. */
 function resourcesInExport(text: string): ExportedResource[] {
     const { deployment } = parseJson(text) as { deployment?: { resources?: readonly ExportedResource[] } | null };
-    return (deployment?.resources ?? []).filter((resource) => resource.delete !== true);
+    const resources = (deployment?.resources ?? []).filter((resource) => resource.delete !== true);
+    const hidden = resources.find(({ type }) => type === hiddenOutputsType)?.outputs;
+    return resources.map((each) =>
+        hidden !== undefined && each.type === stackType ? { ...each, outputs: { ...hidden, ...each.outputs } } : each,
+    );
 }
 
 function clustersIn(resources: readonly ExportedResource[]): Candidate[] {

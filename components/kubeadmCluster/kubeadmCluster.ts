@@ -40,6 +40,7 @@ interface ClusterData extends Pick<
     Cluster,
     "kubeconfig" | "controlPlaneEndpoint" | "caCertificate" | "caCertHash" | "nodes" | "certificatesEnd"
 > {
+    readonly kubeconfigs: pulumi.Output<Record<string, string>>;
     readonly etcdSnapshotsKey: pulumi.Output<string>;
     readonly apps: pulumi.Output<KubeadmApps>;
     /** A description of the cluster as deployed. The next `pulumi up` uses it to detect config changes. */
@@ -50,6 +51,8 @@ interface ClusterData extends Pick<
 export class KubeadmCluster extends pulumi.ComponentResource {
     /** An administrator's kubeconfig. Resolves when the API server responds and all nodes have joined. Secret. */
     readonly kubeconfig: pulumi.Output<string>;
+    /** A kubeconfig for each entry of the argument `kubeconfigs`, by name. Secret. */
+    readonly kubeconfigs: pulumi.Output<Record<string, string>>;
     /** `host:port` of the API server, as the nodes reach it. */
     readonly controlPlaneEndpoint: pulumi.Output<string>;
     /** The cluster's CA certificate, in PEM format. */
@@ -76,6 +79,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         const outputOf = <Key extends keyof ClusterData>(key: Key) =>
             pulumi.output(this.getData().then((data: ClusterData) => data[key]));
         this.kubeconfig = outputOf("kubeconfig");
+        this.kubeconfigs = outputOf("kubeconfigs");
         this.controlPlaneEndpoint = outputOf("controlPlaneEndpoint");
         this.caCertificate = outputOf("caCertificate");
         this.caCertHash = outputOf("caCertHash");
@@ -114,14 +118,30 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         });
         const { controlPlaneEndpoint, caCertificate, caCertHash, certificatesEnd } = cluster;
         const ready = isKnown ? cluster.completed : cluster.joined;
-        const kubeconfig = secretDependingOnlyOn(
-            anchor,
-            pulumi.all([cluster.kubeconfig, ready]).apply(([text]) => text),
-        );
+        const whenReady = (value: pulumi.Input<string>): pulumi.Output<string> =>
+            secretDependingOnlyOn(
+                anchor,
+                pulumi.all([pulumi.output(value), ready]).apply(([text]) => text),
+            );
+        const kubeconfig = whenReady(cluster.kubeconfig);
+        // Entry by entry, so that a new one does not make the others unknown in a preview.
+        const named = Object.keys(config.kubeconfigs ?? {}).map((name): [string, pulumi.Output<string>] => [
+            name,
+            whenReady(cluster.kubeconfigs?.[name] ?? ""),
+        ]);
+        const kubeconfigs = pulumi.secret(Object.fromEntries(named));
         const outputs = { kubeconfig, controlPlaneEndpoint, caCertificate, caCertHash, nodes, certificatesEnd, facts };
-        this.registerOutputs({ ...outputs, access, ...keyOutput, ...appsOutput, ...apiServerOutput(config, args) });
+        this.registerOutputs({
+            ...outputs,
+            ...(named.length === 0 ? {} : { kubeconfigs }),
+            access,
+            ...keyOutput,
+            ...appsOutput,
+            ...apiServerOutput(config, args),
+        });
         return {
             ...outputs,
+            kubeconfigs,
             etcdSnapshotsKey: pulumi.output(""),
             apps: pulumi.output({}),
             ...keyOutput,
@@ -136,7 +156,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         const hosts = Object.fromEntries(
             Object.keys(config.hosts).map((name) => [name, hostInputs(name, this.args.hosts[name])]),
         );
-        const { controlPlaneEndpoint } = this.args;
+        const { controlPlaneEndpoint, hostsKey } = this.args;
         const balancer = hosts[loadBalancer];
         const defaultEndpoint =
             balancer === undefined || config.virtualAddress !== undefined
@@ -144,7 +164,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
                 : pulumi.interpolate`${balancer.address}:${apiServerPort}`;
         return {
             hosts,
-            hostsKey: pulumi.output(this.args.hostsKey).apply(hostsKeys.hostsKey.read),
+            hostsKey: hostsKey === undefined ? undefined : pulumi.output(hostsKey).apply(hostsKeys.hostsKey.read),
             endpoint:
                 controlPlaneEndpoint === undefined
                     ? defaultEndpoint

@@ -2,13 +2,15 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Pki } from "./pki";
 import { yamlDocument } from "../../base/yamlDocument";
 
-const user = "kubernetes-admin";
-
 export interface KubeconfigArgs {
     readonly clusterName: string;
     /** URL of the API server: `https://host:port`. */
     readonly server: string;
-    /** The cluster's CA certificate. This field and the next two are PEM. */
+    /** The user's name within the file. @default "kubernetes-admin" */
+    readonly user?: string;
+    /** The context's default namespace. @default none */
+    readonly namespace?: string | undefined;
+    /** The certificates of all trusted CAs. This field and the next two are PEM. */
     readonly caCertificate: string;
     readonly clientCertificate: string;
     readonly clientKey: string;
@@ -16,6 +18,7 @@ export interface KubeconfigArgs {
 
 /** A self-contained kubeconfig with one cluster and one user, who authenticates with a client certificate. */
 export function kubeconfig(args: KubeconfigArgs): string {
+    const { user = "kubernetes-admin", namespace } = args;
     const context = `${user}@${args.clusterName}`;
     return yamlDocument({
         apiVersion: "v1",
@@ -35,7 +38,12 @@ export function kubeconfig(args: KubeconfigArgs): string {
                 },
             },
         ],
-        contexts: [{ name: context, context: { cluster: args.clusterName, user } }],
+        contexts: [
+            {
+                name: context,
+                context: { cluster: args.clusterName, user, ...(namespace === undefined ? {} : { namespace }) },
+            },
+        ],
         "current-context": context,
     });
 }
@@ -50,7 +58,7 @@ export function adminKubeconfig(
     pki: Pki,
     who: "admin" | "steps",
 ): pulumi.Output<string> {
-    const parts = pulumi.all([endpoint, pki.ca("kubernetes").certPem, pki[who]]);
+    const parts = pulumi.all([endpoint, pki.ca("kubernetes").bundlePem, pki[who]]);
     return pulumi.secret(
         parts.apply(([address, caCertificate, { certPem, keyPem }]) =>
             kubeconfig({

@@ -4,7 +4,7 @@ runtime: nodejs
 config:
   cluster:
     type: string
-    description: The cluster's stack, for example organization/pulumi-kubeadm/dev
+    description: The stack with the app's kubeconfig, for example organization/pulumi-kubeadm-access/app
   image:
     type: string
     description: An image with busybox

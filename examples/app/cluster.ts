@@ -7,6 +7,7 @@ interface NodeFacts {
     readonly address: string;
 }
 
+// A StackReference copies all outputs into this stack's state. So name a stack of ./access, not the cluster's own.
 const cluster = new pulumi.StackReference(new pulumi.Config().require("cluster"));
 
 // A StackReference's outputs are untyped, so the callback declares the type.
@@ -16,7 +17,7 @@ const workerNodes = cluster.requireOutput("nodes").apply((nodes: NodeFacts[]) =>
     return found.length > 0 ? found : nodes.filter(({ role }) => role === "control-plane");
 });
 
-/** A kubeconfig with cluster-admin rights, for a Kubernetes provider. It remains a Pulumi secret in this stack. */
+/** The kubeconfig for a Kubernetes provider. It remains a Pulumi secret in this stack. */
 export const kubeconfig = cluster.requireOutput("kubeconfig");
 
 /** The API server's URL for pods and for machines in the cluster's network. */

@@ -30,6 +30,18 @@ describe("finding the cluster in an exported state", () => {
         });
     });
 
+    it("finds the credentials that adminOutputs: false hides", () => {
+        const { access, ...outputs } = outputsWithAccess(1, {}, "shop");
+        const hidden = { access: exportedSecret(access), etcdSnapshotsKey: exportedSecret("key") };
+
+        const { loginKey, snapshotsKey } = find([
+            { urn: "stack", type: "pulumi:pulumi:Stack", outputs: { ...outputs, sshCommands: {} } },
+            { urn: "hidden", type: "kubeadm:index:HiddenOutputs", outputs: hidden },
+        ]);
+
+        assert.deepEqual([loginKey, snapshotsKey], ["the login key of shop", "key"]);
+    });
+
     it("decrypts a secret within a secret", () => {
         const outputs = outputsWithAccess();
         const access = { ...outputs.access, loginKey: exportedSecret("inner") };

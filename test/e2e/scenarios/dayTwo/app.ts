@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { busyboxImage } from "../../../../base/addonSoftware";
 import { project } from "../../support/cluster";
 import { localCluster } from "../../support/clusters";
@@ -6,7 +8,9 @@ import { run, waitFor } from "../../support/command";
 import { asks } from "../../support/workload";
 
 const addons = { ingress: "traefik", storage: "local-path", localHttpPort: 28254, localHttpsPort: 29254 };
-const cluster = localCluster("e2e-app", 254, { controlPlaneNodes: 1, workerNodes: 1, ...addons });
+const own = { app: { role: "edit", namespaces: ["default"] } };
+const kubeconfigs = { ...own, alice: { role: "view" }, shop: { role: "view", namespaces: ["shop"] } };
+const cluster = localCluster("e2e-app", 254, { controlPlaneNodes: 1, workerNodes: 1, ...addons, kubeconfigs });
 const url = "http://127.0.0.1:28254";
 
 describe("the example app", () => {
@@ -17,6 +21,26 @@ describe("the example app", () => {
         assert.ok((await app()).endsWith(`Open ${url}\n`));
 
         assert.match(await waitFor("the page", 30, page), /visit <b>1<\/b>\. Your address is <b>[\d.]+<\/b>/);
+    });
+
+    it("has its own key in its state, but no SSH key and no administrator's credential", async () => {
+        const keysIn = (text: string): Set<string> => new Set(text.match(/client-key-data: [\w+/=]+/g));
+        const expected = keysIn(await kubeconfigOf("app"));
+        assert.equal(expected.size, 1);
+
+        for (const folder of ["app", "app/access"]) {
+            const state = await run(
+                "pulumi",
+                ["stack", "export", "--show-secrets", "--stack", `${cluster.stack}-app`],
+                {
+                    environment: cluster.backendEnvironment(),
+                    folder: join(project, "examples", folder),
+                },
+            );
+
+            assert.deepEqual(keysIn(state), expected);
+            assert.doesNotMatch(state, /PRIVATE KEY|loginKey|kubernetes-admin/);
+        }
     });
 
     it("keeps its count when the pod is deleted", async () => {
@@ -49,8 +73,36 @@ describe("the example app", () => {
         assert.equal(await succeedsIn("client", asks(`${address} 8081`)), false);
     });
 
-    it("changes nothing in a second update", async () => {
-        assert.match(await app(), /Resources:\s+\d+ unchanged/);
+    it("denies a revoked kubeconfig, also after its name is added again", async () => {
+        const [alice, shop] = [await kubeconfigOf("alice"), await kubeconfigOf("shop")];
+        await listPods(alice, "--all-namespaces");
+        await listPods(shop);
+        await assert.rejects(listPods(shop, "--namespace", "default"), /Forbidden/);
+
+        cluster.configure({ kubeconfigs: own, adminOutputs: false });
+        await cluster.start().succeeds();
+
+        await assert.rejects(listPods(alice), /Forbidden/);
+        await assert.rejects(listPods(shop), /Forbidden/);
+
+        cluster.configure({ kubeconfigs });
+        await cluster.start().succeeds();
+
+        await listPods(await kubeconfigOf("alice"));
+        await assert.rejects(listPods(alice), /Forbidden/);
+        await assert.rejects(listPods(shop), /Forbidden/);
+    });
+
+    it("leaves the commands working without the administrator's outputs", async () => {
+        const outputs = await cluster.cli(["pulumi", "stack", "output", "--json", "--show-secrets"]).succeeds();
+        const { code, output } = await cluster.status();
+
+        assert.doesNotMatch(outputs, /PRIVATE KEY|kubernetes-admin/);
+        assert.equal(code, 0, output);
+    });
+
+    it("changes nothing in a second update of its two stacks", async () => {
+        assert.equal((await app()).match(/Resources:\s+\d+ unchanged/g)?.length, 2);
     });
 
     it("is removed again", async () => {
@@ -63,6 +115,18 @@ describe("the example app", () => {
 
 function app(...args: string[]): Promise<string> {
     return run("npm", ["run", "app", ...args], { environment: cluster.environment(), folder: project });
+}
+
+async function kubeconfigOf(name: string): Promise<string> {
+    const text = await cluster.cli(["pulumi", "stack", "output", "kubeconfigs", "--json", "--show-secrets"]).succeeds();
+    return (JSON.parse(text) as Record<string, string>)[name] ?? assert.fail(`there is no kubeconfig ${name}`);
+}
+
+function listPods(kubeconfig: string, ...flags: string[]): Promise<string> {
+    const file = join(cluster.folder, "named-kubeconfig");
+    writeFileSync(file, kubeconfig, { mode: 0o600 });
+    // The last --kubeconfig wins.
+    return cluster.kubectl(["--kubeconfig", file, "get", "pods", ...flags]);
 }
 
 async function page(): Promise<string | undefined> {

@@ -1,0 +1,30 @@
+import { type Happening, wholeCluster } from "./happenings";
+import { nameOf, parentOf, type Step, typeOf } from "./preview";
+
+/** The named kubeconfigs that are granted, changed, renewed or revoked, sorted by name. */
+export function kubeconfigChanges(steps: readonly Step[]): Happening[] {
+    const urns = steps
+        .flatMap((step) => [step.urn, parentOf(step)])
+        .filter((urn) => typeOf(urn) === "kubeadm:index:Kubeconfig");
+    return [...new Set(urns)].sort().map((urn) => {
+        const step = steps.find((each) => each.urn === urn);
+        const isRevoked = step?.op === "delete";
+        return {
+            nodes: [wholeCluster],
+            what: `kubeconfig ${nameOf(urn).replace(/^kubeconfig-/, "")} ${changeOf(step)}`,
+            why: step === undefined ? "" : "kubeconfigs",
+            noticed: isRevoked ? "all copies of it are denied, also if the name is added again" : "",
+            isFinal: isRevoked,
+        };
+    });
+}
+
+/** `step` is undefined if only the entry's certificate changes. */
+function changeOf(step: Step | undefined): string {
+    if (step === undefined) {
+        return "gets a new certificate, which its holders need";
+    }
+    const { rights, days } = step.newState?.inputs ?? {};
+    const grant = `${String(rights)}, for ${String(days)} ${days === 1 ? "day" : "days"}`;
+    return step.op === "delete" ? "is revoked" : `${step.op === "create" ? "is granted" : "changes to"} ${grant}`;
+}

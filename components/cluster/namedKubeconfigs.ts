@@ -1,0 +1,108 @@
+import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
+import { resolveKnown, resolveOutputs } from "../../base/resolveOutputs";
+import type { NamedKubeconfig } from "../../config/values/kubeconfigs";
+import { releaseStep } from "../addons/releases/releaseAddon";
+import type { Leaf } from "../pki/certificates";
+import { kubeconfig } from "../pki/kubeconfig";
+import { issue } from "../pki/pki";
+import type { PhaseArgs } from "./clusterArgs";
+import { type Grant, reconcileBindings } from "./roleBindings";
+
+interface Entry extends NamedKubeconfig {
+    readonly name: string;
+    /** The user name in Kubernetes. */
+    readonly user: pulumi.Output<string>;
+}
+
+/**
+ * Declares the entries of `kubeconfigs`, and returns their kubeconfigs as a secret; undefined if there are none.
+ * Kubernetes cannot revoke a certificate, so each entry gets a user name that is never used again, and no group.
+ * Deleting the bindings of that user revokes it.
+ */
+export function namedKubeconfigs(
+    args: PhaseArgs,
+    after: readonly pulumi.Resource[],
+): pulumi.Output<Record<string, string>> | undefined {
+    const { config, context, existingResources = new Set<string>() } = args;
+    const configured = Object.entries(config.kubeconfigs ?? {}).sort(([one], [other]) => (one < other ? -1 : 1));
+    const group = `${args.name}-kubeconfigs`;
+    // Once it exists, the group stays, because its step also revokes the bindings that a restored snapshot brings back.
+    if (configured.length === 0 && !existingResources.has(group)) {
+        return undefined;
+    }
+    const parent = new pulumi.ComponentResource("kubeadm:index:Kubeconfigs", group, {}, { parent: args.parent });
+    const idPrefix = `${group}-id-`;
+    const idOf = (name: string, access: "granted" | "revoked"): random.RandomId =>
+        new random.RandomId(`${idPrefix}${name}`, { byteLength: 8, keepers: { access } }, { parent });
+    const entries = configured.map(([name, settings]): Entry => ({
+        ...settings,
+        name,
+        user: pulumi.interpolate`kubeconfig:${name}:${idOf(name, "granted").hex}`,
+    }));
+    // The id of a removed entry is replaced instead of deleted. Pulumi deletes only at the end of a successful update,
+    // so after a failed one, adding the name again would bind the old user again.
+    const revoked = [...existingResources]
+        .flatMap((resource) => (resource.startsWith(idPrefix) ? resource.slice(idPrefix.length) : []))
+        .filter((name) => !entries.some((entry) => entry.name === name))
+        .map((name) => idOf(name, "revoked"));
+    const grants = pulumi.jsonStringify(
+        entries.map(({ name, user, role, namespaces }) => ({ name, user, role, namespaces })),
+    );
+    const bound = releaseStep(
+        `${group}-bind`,
+        { subject: "kubeconfigs", context, revision: grants },
+        async (client) => {
+            await reconcileBindings(JSON.parse(await resolveKnown<string>(grants)) as Grant[], client);
+            return "";
+        },
+        { parent, dependsOn: [...after, ...revoked] },
+    );
+    const texts = entries.map((entry): [string, pulumi.Output<string>] => [
+        entry.name,
+        pulumi.all([issueKubeconfig(entry, args, parent), bound.urn]).apply(([text]) => text),
+    ]);
+    return texts.length === 0 ? undefined : pulumi.secret(Object.fromEntries(texts));
+}
+
+function issueKubeconfig(
+    { name, user, role, namespaces, days }: Entry,
+    { config, context, platform, prefix = "" }: PhaseArgs,
+    group: pulumi.Resource,
+): pulumi.Output<string> {
+    const resource = `${prefix}kubeconfig-${name}`;
+    // The inputs are for previews and reviews.
+    const parent = new pulumi.ComponentResource(
+        "kubeadm:index:Kubeconfig",
+        resource,
+        { rights: `${role} in ${namespaces?.join(", ") ?? "the whole cluster"}`, days },
+        { parent: group, transformations: [newKeyFor(user)] },
+    );
+    const ca = context.pki.ca("kubernetes");
+    const validityHours = days * 24;
+    const leaf: Leaf = { commonName: user, uses: ["client_auth"], validityHours, earlyRenewalHours: validityHours / 3 };
+    const { certPem, keyPem } = issue(resource, ca, leaf, parent);
+    return pulumi
+        .all([platform.endpoint.forOperator, ca.bundlePem, certPem, keyPem])
+        .apply(([endpoint, caCertificate, clientCertificate, clientKey]) =>
+            kubeconfig({
+                clusterName: config.clusterName,
+                server: `https://${endpoint}`,
+                user: name,
+                namespace: namespaces?.[0],
+                caCertificate,
+                clientCertificate,
+                clientKey,
+            }),
+        );
+}
+
+/** Replaces the private key when the user name changes, because the previous holder still has it. */
+function newKeyFor(user: pulumi.Output<string>): pulumi.ResourceTransformation {
+    // Pulumi refuses an unknown trigger in an update, as when `--target` skips a new entry.
+    const replacementTrigger = resolveOutputs(user).then((value) =>
+        pulumi.isUnknown(value) && !pulumi.runtime.isDryRun() ? null : value,
+    );
+    return ({ type, props, opts }) =>
+        type === "tls:index/privateKey:PrivateKey" ? { props, opts: { ...opts, replacementTrigger } } : undefined;
+}
