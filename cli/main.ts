@@ -2,6 +2,7 @@ import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { Command, type CommanderError } from "commander";
 import { packageRoot } from "../base/packageRoot";
+import { adoptCommand } from "./commands/adopt/command";
 import { backupCommand } from "./commands/backup/command";
 import { cisCommand } from "./commands/cis/command";
 import { conformanceCommand } from "./commands/conformance/command";
@@ -24,7 +25,8 @@ type Definition = CommandDefinition | StandaloneCommandDefinition;
 
 const definitions = [
     ...[upCommand, destroyCommand, reviewCommand, statusCommand, repairCommand, backupCommand, rebootCommand],
-    ...[cisCommand, conformanceCommand, mirrorCommand, importCommand, kubectlCommand, pulumiCommand, prepareCommand],
+    ...[cisCommand, conformanceCommand, mirrorCommand, importCommand, adoptCommand],
+    ...[kubectlCommand, pulumiCommand, prepareCommand],
 ];
 
 /** The exit code for a missing or unknown subcommand. */

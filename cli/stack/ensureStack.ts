@@ -74,7 +74,7 @@ async function ensureBuiltInStack(stack: Stack): Promise<void> {
         // again. This is safe: `stack rm` refuses a stack that has resources.
         if (exists && (await failureOf(folder, "stack", "rm", "--yes", name)) !== undefined) {
             throw new Error(
-                `${saltFile} is missing, and the state of stack ${name} cannot be read without it; restore it from a backup`,
+                `${saltFile} is missing, and the state of stack ${name} cannot be read without it; restore it from a backup. ${adoptionAdvice(stack)}`,
             );
         }
         await initStack(stack, readIfPresent(saltFile));
@@ -96,8 +96,14 @@ async function initStack(stack: Stack, salt: string): Promise<void> {
     };
     const archived = salt === "" ? readIfPresent(join(lastArchive(stack), "encryption")) : "";
     if (archived === "" || (await initWith(archived)) !== undefined) {
-        throwIfNotCreated(stack, await initWith(salt));
+        const failure = await initWith(salt);
+        const isPassphraseLost = failure?.includes("incorrect passphrase") === true;
+        throwIfNotCreated(stack, isPassphraseLost ? `${failure}. ${adoptionAdvice(stack)}` : failure);
     }
+}
+
+function adoptionAdvice({ folder }: Stack): string {
+    return `If it is lost for good, rename ${folder}; on platform hosts, npm run adopt then takes back the running cluster (docs/tasks/adopt.md)`;
 }
 
 function throwIfNotCreated({ name }: Stack, failure: string | undefined): void {

@@ -40,7 +40,13 @@ export function refuseMissingState(stack: Stack): void {
     const sign = signOfLostState(stack);
     if (sign !== undefined) {
         throw new Error(
-            `the state of stack ${stack.name} is missing: ${sign}, but ${builtInBackend(stack)} has no state. Nothing was changed. Restore ${stack.folder} from a backup, or log in to the backend that has the stack (docs/tasks/state.md). Only if this stack has no cluster: run npm run pulumi -- stack init, then set the encrypted values again`,
+            `the state of stack ${stack.name} is missing: ${sign}, but ${builtInBackend(stack)} has no state. Nothing was changed. Restore ${stack.folder} from a backup, or log in to the backend that has the stack (docs/tasks/state.md). ${withoutBackup(stack)}`,
         );
     }
+}
+
+function withoutBackup(stack: Stack): string {
+    return readSummary(stack, "").platform === "hosts"
+        ? "If the state is lost for good, or the stack has no cluster: run npm run pulumi -- stack init, then npm run pulumi -- config set --secret hostsKey < FILE, and likewise for your other secrets. Then npm run adopt takes back a running cluster (docs/tasks/adopt.md)"
+        : "Only if this stack has no cluster: run npm run pulumi -- stack init, then set the encrypted values again";
 }

@@ -2,8 +2,8 @@ import { createReadStream } from "node:fs";
 import { yamlDocument } from "../../../base/yamlDocument";
 import { projectName } from "../../../config/projectName";
 import { messageOf } from "../../../config/values/readers";
-import { type Conversion, convert, type FieldNote } from "./convert";
-import { parseDocuments, type SourceDocument } from "./documents";
+import { type Conversion, convert, type FieldNote } from "../../setup/import/convert";
+import { parseDocuments, type SourceDocument } from "../../setup/import/documents";
 
 const maxMebibytes = 4;
 

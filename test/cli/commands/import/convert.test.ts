@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { type Conversion, convert } from "../../../../cli/commands/import/convert";
-import { parseDocuments } from "../../../../cli/commands/import/documents";
+import { type Conversion, convert } from "../../../../cli/setup/import/convert";
+import { parseDocuments } from "../../../../cli/setup/import/documents";
 
 const cluster = "---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n";
 const init = "---\napiVersion: kubeadm.k8s.io/v1beta3\nkind: InitConfiguration\n";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { spawnSync, type SpawnSyncReturns } from "node:child_process";
 import { join } from "node:path";
 import { packageRoot } from "../../../../base/packageRoot";
-import type { Conversion } from "../../../../cli/commands/import/convert";
+import type { Conversion } from "../../../../cli/setup/import/convert";
 
 const file = "apiVersion: kubeadm.k8s.io/v1beta4\r\nkind: ClusterConfiguration\r\nclusterName: shop\r\n";
 

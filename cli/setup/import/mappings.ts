@@ -104,7 +104,7 @@ const cluster: Mappings = {
     "dns.disabled": always(false),
     "proxy.disabled": (value) => (trueOrFalse(value) ? withoutKubeProxy : { unneeded: "is the default" }),
     certificatesDir: always("/etc/kubernetes/pki"),
-    encryptionAlgorithm: always("ECDSA-P256"),
+    encryptionAlgorithm: to("keyAlgorithm"),
     certificateValidityPeriod: always("8760h", "8760h0m0s"),
     caCertificateValidityPeriod: always("87600h", "87600h0m0s"),
     "featureGates.*": skipped("kubeadm's own feature gates cannot be set"),

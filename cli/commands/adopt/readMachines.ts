@@ -1,0 +1,86 @@
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { execa } from "execa";
+import pMap from "p-map";
+import { throwAll } from "../../../base/problems";
+import { sshPort } from "../../../components/machine/machine";
+import { quote, Script } from "../../../components/machine/script";
+import type { HostSettings } from "../../../components/platforms/hosts/settings";
+import type { ClusterConfig } from "../../../config/clusterConfig";
+import { capture } from "../../stack/process";
+import { machinesAtOnce, strictOptions } from "../../stack/ssh";
+import { parseEntries, roleOf, type SeenMachine } from "./seen";
+
+const script = new Script("cli/commands/adopt/read-machine.sh");
+const limitSeconds = 150;
+
+type Access = Pick<ClusterConfig, "hosts" | "hostsKey" | "hostsBastion" | "withoutNodes">;
+
+/** Reads all machines over SSH. `hostsKey` is held by a temporary agent, so it is never in a file. */
+export async function readMachines(access: Access, folder: string, userAgent = ""): Promise<SeenMachine[]> {
+    if (access.hostsKey === undefined) {
+        return readWithAgent(access, folder, userAgent);
+    }
+    const socket = join(folder, "agent");
+    const agent = execa("ssh-agent", ["-D", "-a", socket], { reject: false });
+    try {
+        await Promise.race([once(agent.stdout, "data"), agent]);
+        const input = `${access.hostsKey.trim()}\n`;
+        const { exitCode, stderr } = await capture("ssh-add", ["-"], { input, env: { SSH_AUTH_SOCK: socket } });
+        if (exitCode !== 0) {
+            throw new Error(`hostsKey cannot be loaded into OpenSSH's ssh-agent: ${stderr.trim()}`);
+        }
+        return await readWithAgent(access, folder, socket);
+    } finally {
+        agent.kill();
+    }
+}
+
+async function readWithAgent(access: Access, folder: string, socket: string): Promise<SeenMachine[]> {
+    const hosts = Object.entries(access.hosts).filter(([name]) => !access.withoutNodes.includes(name));
+    const knownHosts = join(folder, "known_hosts");
+    writeFileSync(knownHosts, hosts.map(([name, { hostKey }]) => `${name} ${hostKey}\n`).join(""));
+    const bastion = hosts.find(([name]) => name === access.hostsBastion);
+    const jump = bastion && ["ssh", "-W", "%h:%p", ...login(...bastion, knownHosts)].map(quote).join(" ");
+    const problems: string[] = [];
+    const read = async ([name, host]: [string, HostSettings]): Promise<SeenMachine> => {
+        const proxy = jump === undefined || name === access.hostsBastion ? [] : ["-o", `ProxyCommand=${jump}`];
+        const command = `sudo --non-interactive timeout ${limitSeconds} bash -s`;
+        const { exitCode, stdout, stderr } = await capture(
+            "ssh",
+            [...proxy, ...login(name, host, knownHosts), command],
+            {
+                input: script.render({ NODE: name, ROLE: roleOf(name) }),
+                env: { SSH_AUTH_SOCK: socket },
+                timeoutSeconds: limitSeconds + 30,
+            },
+        );
+        if (exitCode !== 0) {
+            const reason = /^ *seen: *(.*)/m.exec(stderr)?.[1] ?? stderr.trim().split("\n").at(-1);
+            problems.push(`${name} cannot be read: ${reason || `exit code ${exitCode}`}`);
+        }
+        return { name, address: host.address, entries: exitCode === 0 ? parseEntries(stdout) : {} };
+    };
+    const machines = await pMap(hosts, read, { concurrency: jump === undefined ? machinesAtOnce : 8 });
+    throwAll("The key hosts", problems.sort());
+    return machines;
+}
+
+function login(
+    name: string,
+    { address, host = address, port = sshPort, user }: HostSettings,
+    knownHosts: string,
+): string[] {
+    const own = ["IdentityFile=none", `HostKeyAlias=${name}`, `UserKnownHostsFile="${knownHosts}"`];
+    return [
+        ...own.flatMap((option) => ["-o", option]),
+        ...strictOptions(20),
+        "-p",
+        String(port),
+        "-l",
+        user,
+        "--",
+        host,
+    ];
+}

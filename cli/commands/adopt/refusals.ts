@@ -1,0 +1,204 @@
+import { findMinor } from "../../../base/kubernetes";
+import { loadBalancer } from "../../../base/machinesInFront";
+import { apiServerPort } from "../../../base/ports";
+import { lastValue } from "../../../config/kubeletFlags";
+import { compareVersions } from "../../../config/values/version";
+import { at, fieldsOf, itemsOf, textAt } from "./fields";
+import { editedFlags } from "./manifests";
+import { pkiRefusals } from "./pki";
+import {
+    addressesOf,
+    byMachine,
+    containerdSettings,
+    entry,
+    kubeletFlags,
+    messagesOf,
+    nodeOf,
+    type Seen,
+    type SeenMachine,
+    staticPod,
+    yamlFile,
+} from "./seen";
+import { kubeadmDnsAddress } from "./uploaded";
+
+const kubespray = "(a default of Kubespray)";
+const kubeletFile = "/var/lib/kubelet/config.yaml";
+
+/** Why the cluster cannot be adopted, apart from the settings that the configuration's own rules refuse. */
+export function refusalsOf(seen: Seen): string[] {
+    const ofMachines = [
+        ...byMachine(seen.members, (each) => [...machineRefusals(each), ...containerdRefusals(each)]),
+        ...pkiRefusals(seen),
+    ];
+    if (!isReadable(seen)) {
+        return [
+            "no control plane can read the Nodes and the ConfigMaps kubeadm-config and kubelet-config; on control-plane-1, try sudo kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get nodes,configmaps",
+            ...ofMachines,
+        ];
+    }
+    const listed = seen.members.map((machine) => nodeOf(seen, machine));
+    return [
+        ...clusterRefusals(seen),
+        ...seen.nodes
+            .filter((node) => !listed.includes(node))
+            .map(
+                (node) =>
+                    `the Node ${textAt(node, "metadata.name")} (${addressesOf(node).join(", ")}) is not a control plane or worker in hosts; add it, or delete the Node`,
+            ),
+        ...byMachine(seen.members, (machine) => nodeRefusals(seen, machine)),
+        ...byMachine(seen.controlPlanes, (machine) => controlPlaneRefusals(seen, machine)),
+        ...ofMachines,
+    ];
+}
+
+export function isReadable({ cluster, kubelet }: Seen): boolean {
+    return [cluster, kubelet].every((document) => Object.keys(document).length > 0);
+}
+
+function clusterRefusals({ cluster, kubelet, kubeProxy, isOurs, machines, workloads }: Seen): string[] {
+    const certificates = textAt(cluster, "certificatesDir").replace(/\/$/, "");
+    const [pods, services] = [textAt(cluster, "networking.podSubnet"), textAt(cluster, "networking.serviceSubnet")];
+    const [dns] = itemsOf(kubelet["clusterDNS"]).filter((each) => typeof each === "string");
+    const expectedDns = kubeadmDnsAddress(cluster);
+    return messagesOf([
+        [
+            textAt(cluster, "controlPlaneEndpoint") === "",
+            "kubeadm-config has no controlPlaneEndpoint; the cluster needs a stable address for its API",
+        ],
+        [at(cluster, "etcd.external") !== undefined, "external etcd cannot be adopted"],
+        [
+            certificates !== "/etc/kubernetes/pki",
+            `the certificates are in ${certificates}, not in /etc/kubernetes/pki ${kubespray}`,
+        ],
+        [(pods + services).includes(":"), "dual stack and IPv6 are not supported"],
+        [pods === "", "kubeadm-config has no networking.podSubnet; add the range that your pod network uses"],
+        [kubeProxy?.["mode"] === "ipvs", `kube-proxy uses IPVS ${kubespray}; change its mode to nftables or iptables`],
+        [
+            !isOurs && dns !== undefined && dns !== expectedDns,
+            `pods use node-local DNS or another DNS Service at ${dns ?? ""}, not ${expectedDns} ${kubespray}`,
+        ],
+        [
+            at(cluster, "dns.disabled") === true || !workloads.has("kube-system/coredns"),
+            "the cluster does not run kubeadm's CoreDNS",
+        ],
+        [
+            !isOurs && machines.some(({ name }) => name === loadBalancer),
+            `hosts: the stack would overwrite HAProxy on ${loadBalancer}; name that machine admin`,
+        ],
+    ]);
+}
+
+function nodeRefusals(seen: Seen, machine: SeenMachine): string[] {
+    const node = nodeOf(seen, machine);
+    if (node === undefined) {
+        return [
+            `no Node has the InternalIP ${machine.address}; correct the address, or add the machine after the adoption`,
+        ];
+    }
+    const isControlPlane =
+        "node-role.kubernetes.io/control-plane" in fieldsOf(at(node, "metadata.labels")) ||
+        staticPod(machine, "kube-apiserver").tag !== "";
+    const runtime = textAt(node, "status.nodeInfo.containerRuntimeVersion");
+    const wanted = textAt(seen.cluster, "kubernetesVersion");
+    const versions = [textAt(node, "status.nodeInfo.kubeletVersion"), staticPod(machine, "kube-apiserver").tag];
+    const other = versions.find((version) => version !== "" && version !== wanted);
+    return messagesOf([
+        [
+            isControlPlane !== seen.controlPlanes.includes(machine),
+            `wrong role; name it ${isControlPlane ? "control-plane" : "worker"}-N in hosts`,
+        ],
+        [!runtime.startsWith("containerd:"), `the runtime is ${runtime}; only containerd is supported`],
+        [
+            other !== undefined,
+            `mixed versions: runs ${other ?? ""}, but kubeadm-config has ${wanted}; finish the upgrade first`,
+        ],
+    ]);
+}
+
+function controlPlaneRefusals(seen: Seen, machine: SeenMachine): string[] {
+    const [etcd, apiServer] = [staticPod(machine, "etcd"), staticPod(machine, "kube-apiserver")];
+    const release = (tag = ""): string => /\d+\.\d+\.\d+/.exec(tag)?.[0] ?? "";
+    const [running, ours] = [
+        release(etcd.tag),
+        release(findMinor(textAt(seen.cluster, "kubernetesVersion"))?.etcdImage),
+    ];
+    const hasEtcd = etcd.hostPaths.length > 0;
+    const name = textAt(nodeOf(seen, machine), "metadata.name");
+    const advertised = ["advertise-address", "secure-port"].map((flag) => lastValue(apiServer.flags, flag)).join(":");
+    return messagesOf([
+        [!hasEtcd && at(seen.cluster, "etcd.external") === undefined, "there is no static pod for etcd"],
+        [
+            running !== "" && ours !== "" && compareVersions(running, ours) > 0,
+            `etcd ${running} is newer than ${ours}, which the stack would install`,
+        ],
+        [
+            hasEtcd && (etcd.flags["data-dir"] !== "/var/lib/etcd" || !etcd.hostPaths.includes("/var/lib/etcd")),
+            "etcd's data directory is not /var/lib/etcd",
+        ],
+        [hasEtcd && name !== "" && etcd.flags["name"] !== name, `the etcd member is not named after its Node, ${name}`],
+        [
+            apiServer.tag !== "" && advertised !== `${machine.address}:${apiServerPort}`,
+            `the API server advertises ${advertised}, not ${machine.address}:${apiServerPort}`,
+        ],
+        [
+            editedFlags(seen, machine, "kube-apiserver").includes("encryption-provider-config"),
+            "encryption-provider-config is only in the API server's manifest, so Secrets would become unreadable; add the flag and its volume to kubeadm-config",
+        ],
+    ]);
+}
+
+function machineRefusals(machine: SeenMachine): string[] {
+    const flags = kubeletFlags(machine);
+    const config = lastValue(flags, "config") ?? kubeletFile;
+    const firstFolder = entry(machine, "path")
+        .split(":")
+        .find((folder) => /^(\/usr(\/local)?)?\/bin\/?$/.test(folder));
+    return messagesOf([
+        [entry(machine, "kubelet-command") === "", "the kubelet does not run"],
+        [config !== kubeletFile, `the kubelet reads ${config}, not ${kubeletFile} ${kubespray}`],
+        [
+            /\/\/(localhost|127\.)/.test(entry(machine, "kubelet-server")),
+            `the kubelet reaches the API through localhost ${kubespray}`,
+        ],
+        ["/etc/etcd.env" in machine.entries, `etcd is a service of the host ${kubespray}`],
+        [
+            (lastValue(flags, "cgroup-driver") ?? yamlFile(machine, kubeletFile)["cgroupDriver"]) === "cgroupfs",
+            "the kubelet uses the cgroupfs driver; change it to systemd",
+        ],
+        [
+            entry(machine, "docker") !== "",
+            "Docker is installed, and the stack would replace its containerd; remove Docker",
+        ],
+        [entry(machine, "kubectl") === "", "kubectl is missing; install it"],
+        [
+            firstFolder?.startsWith("/usr/local") === false,
+            "sudo's PATH has /usr/bin before /usr/local/bin, so the old programs would run; change secure_path",
+        ],
+    ]);
+}
+
+function containerdRefusals(machine: SeenMachine): string[] {
+    const settings = containerdSettings(entry(machine, "containerd"));
+    // These settings came from the key `containerd`, or from files that stay.
+    if (hasOurContainerd(machine)) {
+        return [];
+    }
+    if (settings.size === 0) {
+        return ["containerd config dump fails; only containerd is supported"];
+    }
+    const find = (name: RegExp): string | undefined => [...settings].find(([path]) => name.test(path))?.[1];
+    const snapshotter = find(/cri\.(v1\.images|containerd)\.snapshotter$/) ?? "overlayfs";
+    return messagesOf([
+        [settings.get("root") !== "/var/lib/containerd", "containerd's root is not /var/lib/containerd"],
+        [settings.get("state") !== "/run/containerd", "containerd's state is not in /run/containerd"],
+        [snapshotter !== "overlayfs", `containerd's snapshotter is ${snapshotter}, not overlayfs`],
+        [
+            find(/\.runc\.options\.SystemdCgroup$/) !== "true",
+            "containerd uses the cgroupfs driver; set SystemdCgroup = true",
+        ],
+    ]);
+}
+
+export function hasOurContainerd(machine: SeenMachine): boolean {
+    return entry(machine, "/etc/containerd/config.toml").includes("/etc/containerd/pulumi-kubeadm/");
+}

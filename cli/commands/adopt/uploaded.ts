@@ -1,0 +1,69 @@
+/* Translates the documents that kubeadm has uploaded, which are full of zero values and defaults. */
+import { IPv4 } from "ipaddr.js";
+import { parse } from "yaml";
+import { kubeletConfiguration } from "../../../components/node/componentConfig";
+import type { Json } from "../../../config/values/readers";
+import { type Conversion, convert } from "../../setup/import/convert";
+import { type Fields, fieldsOf, prune, textAt } from "./fields";
+import type { Seen } from "./seen";
+
+const zeros: readonly Json[] = [false, 0, "", "0", "0s"];
+/** The fields of kube-proxy in which zero differs from unset. */
+const proxyPointers =
+    /^(featureGates\.|conntrack\.(maxPerCore|min|tcp.*Timeout)$|oomScoreAdj$)|\.(localhostNodePorts|masqueradeBit)$/;
+
+/** The config keys for the cluster's three documents. */
+export function convertUploaded({ cluster, kubelet, kubeProxy }: Seen): Conversion {
+    const proxy = prune(
+        kubeProxy ?? { mode: "none" },
+        (path, value) => value === null || (zeros.includes(value) && !proxyPointers.test(path)),
+    );
+    const fields = prune(cluster, (path) => ["etcd.local.imageTag", "proxy.disabled"].includes(path));
+    // Where a field is unset, upstream's default applies, which differs from that of a stack.
+    return convert([
+        { kind: "ClusterConfiguration", fields: { encryptionAlgorithm: "RSA-2048", ...fields } },
+        { kind: "KubeletConfiguration", fields: { seccompDefault: false, ...withoutKubeletZeros(kubelet) } },
+        { kind: "KubeProxyConfiguration", fields: { mode: "iptables", ...proxy } },
+    ]);
+}
+
+/** The kubelet's document omits most unset fields, so any other zero was set on purpose. */
+export function withoutKubeletZeros(kubelet: Fields): Fields {
+    return prune(
+        kubelet,
+        (path, value) =>
+            value === null ||
+            path === "containerRuntimeEndpoint" ||
+            (value === "0s" && !path.startsWith("evictionSoftGracePeriod.")) ||
+            (path.startsWith("logging.") && zeros.includes(value)),
+    );
+}
+
+/** The tenth address of the Service subnet. */
+export function kubeadmDnsAddress(cluster: Fields): string {
+    const subnet = textAt(cluster, "networking.serviceSubnet")
+        .split(",")
+        .find((each) => IPv4.isValidCIDR(each));
+    const octets = subnet === undefined ? [] : IPv4.networkAddressFromCIDR(subnet).octets;
+    return octets.map((octet, index) => (index === 3 ? octet + 10 : octet)).join(".");
+}
+
+/** What kubeadm and the program add without any key. */
+export function impliedSettings(cluster: Fields): Fields {
+    return {
+        imageRepository: "registry.k8s.io",
+        apiServerExtraArgs: { "shutdown-delay-duration": "4s", "shutdown-send-retry-after": "true" },
+        kubelet: fieldsOf(
+            parse(
+                kubeletConfiguration({
+                    authentication: { x509: { clientCAFile: "/etc/kubernetes/pki/ca.crt" } },
+                    clusterDNS: [kubeadmDnsAddress(cluster)],
+                    healthzBindAddress: "127.0.0.1",
+                    healthzPort: 10248,
+                    staticPodPath: "/etc/kubernetes/manifests",
+                }),
+            ),
+        ),
+        kubeProxy: { bindAddress: "0.0.0.0", clientConnection: { kubeconfig: "/var/lib/kube-proxy/kubeconfig.conf" } },
+    };
+}
