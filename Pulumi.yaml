@@ -175,6 +175,24 @@ config:
   encryptionKeyVersion:
     description: "Version of the key that encrypts Secrets in etcd: 0 disables encryption, and raising the number rotates the key; for example 1"
     default: ""
+  kubeconfigs:
+    description: "Revocable kubeconfigs by name, each with role, and optionally namespaces and days; for example {shop: {role: edit, namespaces: [shop], days: 90}}"
+    default: ""
+  adminOutputs:
+    description: Whether the stack outputs include the administrator's kubeconfig, the SSH keys and the credentials for snapshots; for example false
+    default: ""
+  pki:
+    description: Your own ca, frontProxyCa, etcdCa or serviceAccountKey, as PEM text; set it with pulumi config set --secret pki
+    default: ""
+  keyAlgorithm:
+    description: "Algorithm of the CAs and keys that are generated for a new cluster or a rotation: ECDSA-P256, ECDSA-P384, RSA-2048, RSA-3072 or RSA-4096; for example RSA-2048"
+    default: ""
+  rotation:
+    description: "Replaces the CAs, the service account key and the encryption seed, in the phases trust, sign and finish; for example {version: 2, phase: trust}"
+    default: ""
+  adoption:
+    description: "Takes over a running cluster on hosts: observe leaves its nodes as they are, and manage applies the configuration to them; for example observe"
+    default: ""
   allowCgroupV1:
     description: Whether nodes may use cgroup v1, which Kubernetes rejects by default since 1.35; for example false
     default: ""
@@ -254,6 +272,9 @@ config:
     default: ""
   hostsKey:
     description: SSH private key for all machines in hosts; set it with pulumi config set --secret hostsKey
+    default: ""
+  hostsAgent:
+    description: Whether to log in to the machines in hosts with your SSH agent instead of hostsKey; for example true
     default: ""
   hostsBastion:
     description: SSH jump host, load-balancer or admin, if your computer cannot reach the other machines in hosts directly; for example load-balancer

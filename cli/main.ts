@@ -106,7 +106,7 @@ async function run(
         }
         stack = await locateStack(options);
         if (stack.isProgram) {
-            setProgramEnvironment();
+            setProgramEnvironment(stack);
         }
         return await definition.run(stack, command);
     } catch (error) {

@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { addonRules, publicAddonKeys, secretInPublicKey } from "./rules/addons";
 import { ingressRules } from "./rules/serving";
 import { addressRules } from "./rules/addresses";
+import { adoptionRules } from "./rules/adoption";
 import { autoscalingRules } from "./rules/autoscaling";
 import type { ClusterConfig } from "./clusterConfig";
 import { projectName, projectNameProblems } from "./projectName";
@@ -85,6 +86,7 @@ const rules: readonly Rule[] = [
     renewalRules,
     snapshotRules,
     bucketRules,
+    adoptionRules,
 ];
 
 /** Reads and validates the stack's configuration. Throws one error that lists all problems. */

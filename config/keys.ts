@@ -13,7 +13,9 @@ import { dnsServers, dnsStubDomains } from "./values/dns";
 import { haproxy } from "./values/haproxy";
 import { httpProxy, noProxy } from "./values/httpProxy";
 import { imageRepository } from "./values/imageRepository";
+import { kubeconfigs } from "./values/kubeconfigs";
 import { nodeSettingsMap } from "./values/nodeSettings";
+import { givenPki } from "./values/pki";
 import { workerPoolMap } from "./values/poolReader";
 import {
     anyMap,
@@ -34,6 +36,7 @@ import {
 import { registryCas } from "./values/registryCas";
 import { registryLogins } from "./values/registryLogins";
 import { registryMirrors } from "./values/registryMirrors";
+import { rotation } from "./values/rotation";
 import { isInS3, s3Login, s3Url } from "./values/s3";
 import { etcdSnapshots, snapshotsKey } from "./values/snapshots";
 import { extraEnvs, extraVolumes } from "./values/staticPods";
@@ -376,6 +379,43 @@ export const clusterKeys = {
         example: "1",
         setting: {},
     },
+    /** Revocable kubeconfigs by name, each with `role`, and optionally `namespaces` and `days`. See [access](tasks/access.md). */
+    kubeconfigs: {
+        type: "map of maps",
+        read: kubeconfigs,
+        absent: "`{}`",
+        example: "{shop: {role: edit, namespaces: [shop], days: 90}}",
+    },
+    /**
+     * Whether the stack outputs include the administrator's kubeconfig, the SSH keys and the credentials for snapshots.
+     * See [access](tasks/access.md).
+     */
+    adminOutputs: { type: "boolean", read: trueOrFalse, absent: "`true`", example: "false" },
+    /**
+     * Your own `ca`, `frontProxyCa`, `etcdCa` or `serviceAccountKey`, as PEM text. See
+     * [your own CA](tasks/keys.md#use-your-own-ca).
+     */
+    pki: { type: "map", read: givenPki, absent: "generated keys", secret: true },
+    /**
+     * Algorithm of the CAs and keys that are generated for a new cluster or a rotation: `ECDSA-P256`, `ECDSA-P384`,
+     * `RSA-2048`, `RSA-3072` or `RSA-4096`. See [key algorithms](tasks/keys.md#choose-an-algorithm).
+     */
+    keyAlgorithm: {
+        type: "text",
+        read: oneOf(["ECDSA-P256", "ECDSA-P384", "RSA-2048", "RSA-3072", "RSA-4096"]),
+        absent: "the current algorithm, or `ECDSA-P256` for a new cluster",
+        example: "RSA-2048",
+    },
+    /**
+     * Replaces the CAs, the service account key and the encryption seed, in the phases `trust`, `sign` and `finish`.
+     * See [rotation](tasks/keys.md#rotate-all-keys).
+     */
+    rotation: { type: "map", read: rotation, absent: "none", example: "{version: 2, phase: trust}" },
+    /**
+     * Takes over a running cluster on `hosts`: `observe` leaves its nodes as they are, and `manage` applies the
+     * configuration to them. See [adopt a cluster](tasks/adopt.md).
+     */
+    adoption: { type: "text", read: oneOf(["observe", "manage"]), absent: "none", example: "observe" },
     /** Whether nodes may use cgroup v1, which Kubernetes rejects by default since 1.35. */
     allowCgroupV1: {
         type: "boolean",
@@ -498,7 +538,10 @@ export const keys = { ...clusterKeys, ...localKeys, ...hostsKeys, ...awsKeys } a
  * because it is given a list of existing machines.
  */
 export const argumentKeys = Object.keys({ ...clusterKeys, ...hostsKeys }).filter(
-    (key) => !["platform", "controlPlaneNodes", "workerNodes", "withoutNodes", "etcd", "etcdNodes"].includes(key),
+    (key) =>
+        !["platform", "controlPlaneNodes", "workerNodes", "withoutNodes", "etcd", "etcdNodes", "adminOutputs"].includes(
+            key,
+        ),
 );
 
 function withPort(endpoint: string): string {

@@ -13,7 +13,7 @@ set -o errexit -o nounset -o pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/runners.sh"
 
 readonly folder=test/e2e/scenarios/dayTwo
-readonly all=(lifeCycle mistakes replaceMore workerPools endedToken hosts slowBoot hostsEtcd hostsVirtualAddress adoptOwn adoptKubeadm rotation reconfigure ownSettings review renewal hardening reboot withoutNodes status repair scale fiveControlPlanes firstFormat migration registryCa closedNetwork killedEngine lostMachine deadMachine workload twoLoadBalancers withoutRoutes restore upgrade externalEtcd scaleEtcd lostMembers restoreEtcd s3 userData testAws ownNetwork app serving charts componentAddons ownProgram newProject cloudInit virtualMachine online years)
+readonly all=(lifeCycle mistakes replaceMore workerPools endedToken hosts slowBoot hostsEtcd hostsVirtualAddress adoptOwn adoptKubeadm rotation ownCa reconfigure ownSettings review renewal hardening reboot withoutNodes status repair scale fiveControlPlanes firstFormat migration registryCa closedNetwork killedEngine lostMachine deadMachine workload twoLoadBalancers withoutRoutes restore upgrade externalEtcd scaleEtcd lostMembers restoreEtcd s3 userData testAws ownNetwork app serving charts componentAddons ownProgram newProject cloudInit virtualMachine online years)
 
 main() {
   local argument scenarios=() versions

@@ -17,6 +17,8 @@ import { staticPods } from "../../config/values/staticPods";
 import { parseVersion } from "../../config/values/version";
 import { enforcesBaseline } from "../../config/hardening";
 import { setsServingCertificate } from "../../config/kubeletCertificates";
+import { adoptionEffects } from "./adoption";
+import { rotationEffects } from "./rotation";
 import { dataLoss } from "./dataLoss";
 import { changesKubeletFlags, kubeletFlagEffects } from "./registration";
 import { removalEffects } from "./removalEffects";
@@ -41,6 +43,9 @@ const effectByPatchTarget: Readonly<Record<string, SettingEffect>> = {
 
 /** Lists what a config change does to the machines of a running cluster, such as restarts and replacements. */
 export function changeEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
+    if (after.adoption === "observe") {
+        return [];
+    }
     return isRestored(before, after)
         ? [
               restoreEffect(
@@ -65,6 +70,8 @@ function effectsOnNodes(before: ClusterFacts, after: ClusterFacts): Effect[] {
     return [
         ...auxiliaryEffects(before, after, platform),
         ...effects.flatMap((effect) => onRemainingNodes(before, after, effect)),
+        ...adoptionEffects(before, after),
+        ...rotationEffects(before, after),
         ...podSecurityEffects(before, after),
         ...encryptionEffects(before, after),
         ...sysctlEffects(before, after),

@@ -1,5 +1,6 @@
 import type { Admission } from "../node/admission";
 import type { Fingerprints } from "../pki/fingerprints";
+import type { CountedRotation } from "../pki/versions";
 import type { AwsFacts } from "../platforms/aws/facts";
 import type { HostsFacts } from "../platforms/hosts/facts";
 import type { LocalFacts } from "../platforms/local/facts";
@@ -26,7 +27,7 @@ import { proxyOf } from "../../config/proxy";
  * The version of this program's resource layout in the Pulumi state. Increase it when adding a resource that an older
  * release would delete, so that the older release refuses the stack.
  */
-export const stateFormat = 3;
+export const stateFormat = 4;
 
 /** Configuration keys that can be changed on running nodes. */
 const settingKeys = namesWith(keys, "setting");
@@ -57,6 +58,14 @@ export interface ClusterFacts
      */
     readonly serial?: number;
     readonly keys?: Fingerprints;
+    /** Absent if no rotation was ever started. */
+    readonly rotation?: CountedRotation;
+    /** Absent if this stack created the cluster. */
+    readonly adoption?: "observe" | "manage";
+    /** The machines that were already part of the cluster when it was adopted. */
+    readonly adopted?: readonly string[];
+    /** While a cluster is observed: what managing it does to each node that has other software than this program's. */
+    readonly conversions?: Readonly<Record<string, "drain" | "restart">>;
     /** The entries of `confirmDeletion` that are used up; each entry allows only one deletion. */
     readonly confirmed?: readonly string[];
     readonly deletionProtection?: boolean;
@@ -195,7 +204,7 @@ function isFacts(value: unknown): value is ClusterFacts {
     }
     const given = new Map<string, unknown>(Object.entries(value));
     return (
-        [1, 2, stateFormat].some((format) => given.get("schema") === format) &&
+        [1, 2, 3, stateFormat].some((format) => given.get("schema") === format) &&
         typeof given.get("settings") === "object" &&
         requiredStringFields.every((key) => typeof given.get(key) === "string") &&
         ["controlPlaneNodes", "workerNodes"].every((key) => Array.isArray(given.get(key)))

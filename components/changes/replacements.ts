@@ -41,6 +41,21 @@ function changed(before: Readonly<Record<string, string>>, after: Readonly<Recor
     return Object.keys(after).filter((name) => name in before && after[name] !== before[name]);
 }
 
+/** Names the changes of an update that cannot be part of a rotation or an adoption. */
+export function machineChanges(before: Cluster, after: Cluster): string[] {
+    const names = (cluster: Cluster): string[] => [...namesOf(cluster), ...Object.keys(cluster.machines ?? {})];
+    const only = (one: Cluster, other: Cluster): string[] => {
+        const others = new Set(names(other));
+        return names(one).filter((name) => !others.has(name));
+    };
+    const machines = new Set([...only(before, after), ...only(after, before), ...replacedNodes(before, after)]);
+    return [
+        ...(before.kubernetesVersion === after.kubernetesVersion ? [] : ["an upgrade"]),
+        ...(isRestored(before, after) ? ["a restore"] : []),
+        ...(machines.size === 0 ? [] : [`a change of machines (${[...machines].join(", ")})`]),
+    ];
+}
+
 /** The consequences of changed platform-specific settings. */
 export function platformChanges(before: Cluster, after: Cluster): PlatformChanges {
     return platforms[after.platform].changes(before, after, replacedNodes(before, after));

@@ -1,8 +1,19 @@
 import type { Revision } from "../cluster/stateRecord";
 import type { Connection } from "../machine/machine";
-import { fingerprint, type Fingerprints, permanentKeys } from "../pki/fingerprints";
+import { publicKeyOf } from "../pki/certificates";
+import { fingerprint, type Fingerprints, givenKeys, permanentKeys } from "../pki/fingerprints";
 import { kubeconfig } from "../pki/kubeconfig";
+import {
+    defaultSource,
+    finishedVersion,
+    type GenerationSource,
+    neverRotated,
+    type RotationRecord,
+    signingVersion,
+    versioned,
+} from "../pki/versions";
 import type { ClusterFacts } from "./clusterFacts";
+import type { SavedKeys } from "./keyPlan";
 import { nameInUrn, type Resources } from "./lastOutputs";
 
 /**
@@ -26,6 +37,68 @@ export interface SavedState extends Revision {
 /** Reads a cluster's resources from the Pulumi state. `prefix` is the name prefix of its node resources. */
 export function savedState(resources: Resources, facts: ClusterFacts, prefix: string): SavedState {
     const { clusterName, controlPlaneEndpoint, controlPlaneNodes, restore } = facts;
+    const { byName, output, text } = reader(resources, clusterName);
+    const { sources, fingerprints } = savedKeys(resources, clusterName);
+    const { rotation = neverRotated } = facts;
+    const steps = versioned("pki-steps", signingVersion(rotation));
+    const cas = [...sources].map(
+        ([version, { given }]) => given.ca?.certPem ?? text(versioned("pki-kubernetes", version), "certPem"),
+    );
+    // The casts are safe because these outputs echo inputs that this program set.
+    const connectionOf = (name: string): Connection[] =>
+        [byName.get(name)?.["connection"] ?? []].flat() as Connection[];
+    const revision = output("state-revision", "input") as Revision | undefined;
+    const [origin = ""] = (output("init", "triggers") ?? []) as readonly string[];
+    return {
+        ...(revision ?? { serial: 0, digest: "" }),
+        stackId: text("state-id", "hex"),
+        keys: fingerprints,
+        encryptionSeed: text(versioned("pki-encryption-seed", finishedVersion(rotation)), "result"),
+        kubeconfig: kubeconfig({
+            clusterName,
+            server: `https://${controlPlaneEndpoint}`,
+            caCertificate: cas.join(""),
+            clientCertificate: text(steps, "certPem"),
+            clientKey: text(`${steps}-key`, "privateKeyPem"),
+        }),
+        admin: connectionOf(`${clusterName}-kubectl`),
+        controlPlanes: controlPlaneNodes.flatMap((name) => connectionOf(`${prefix}${name}-prepare`)),
+        isRestoring: !byName.has(`${clusterName}-init`) || origin !== restore.origin,
+    };
+}
+
+/** Reads the generations of keys that the Pulumi state has, in whole or in part. */
+export function savedKeys(resources: Resources, clusterName: string): SavedKeys {
+    const { text } = reader(resources, clusterName);
+    const stashed = (name: string): unknown =>
+        text(name, "input") === "" ? undefined : JSON.parse(text(name, "input"));
+    const record = stashed("pki-rotation") as RotationRecord | undefined;
+    const latest = (record?.to ?? neverRotated).version;
+    const sources = new Map<number, GenerationSource>();
+    const fingerprints: Record<string, string> = {};
+    for (const version of [latest - 1, latest, latest + 1]) {
+        const source = stashed(versioned("pki-source", version)) as GenerationSource | undefined;
+        for (const [key, field] of Object.entries(permanentKeys)) {
+            const name = versioned(key, version);
+            const given = givenKeys(source?.given ?? {})[key];
+            const covered = given === undefined ? text(`pki-${name}`, field) : publicKeyOf(given);
+            if (covered !== "") {
+                fingerprints[name] = fingerprint(covered);
+                sources.set(version, source ?? defaultSource);
+            }
+        }
+    }
+    return { sources, record, fingerprints };
+}
+
+/** Whether the Pulumi state has claimed an existing machine. */
+export function hasClaims(resources: Resources, prefix: string): boolean {
+    return Object.keys(resources).some((urn) =>
+        urn.includes(`kubeadm:platforms:HostMachine$command:local:Command::${prefix}machines-`),
+    );
+}
+
+function reader(resources: Resources, clusterName: string) {
     const byName = new Map(
         Object.entries(resources)
             .filter(([urn]) => urn.includes("kubeadm:index:"))
@@ -36,26 +109,5 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
         const value = output(name, field);
         return typeof value === "string" ? value : "";
     };
-    // The casts are safe because these outputs echo inputs that this program set.
-    const connectionOf = (name: string): Connection[] =>
-        [byName.get(name)?.["connection"] ?? []].flat() as Connection[];
-    const revision = output("state-revision", "input") as Revision | undefined;
-    const [origin = ""] = (output("init", "triggers") ?? []) as readonly string[];
-    const keys = Object.entries(permanentKeys).map(([name, field]) => [name, text(`pki-${name}`, field)] as const);
-    return {
-        ...(revision ?? { serial: 0, digest: "" }),
-        stackId: text("state-id", "hex"),
-        keys: Object.fromEntries(keys.filter(([, key]) => key !== "").map(([name, key]) => [name, fingerprint(key)])),
-        encryptionSeed: text("pki-encryption-seed", "result"),
-        kubeconfig: kubeconfig({
-            clusterName,
-            server: `https://${controlPlaneEndpoint}`,
-            caCertificate: text("pki-kubernetes", "certPem"),
-            clientCertificate: text("pki-steps", "certPem"),
-            clientKey: text("pki-steps-key", "privateKeyPem"),
-        }),
-        admin: connectionOf(`${clusterName}-kubectl`),
-        controlPlanes: controlPlaneNodes.flatMap((name) => connectionOf(`${prefix}${name}-prepare`)),
-        isRestoring: !byName.has(`${clusterName}-init`) || origin !== restore.origin,
-    };
+    return { byName, output, text };
 }

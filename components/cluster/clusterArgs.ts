@@ -7,6 +7,7 @@ import type { Machine } from "../machine/machine";
 import type { Admission } from "../node/admission";
 import type { NodeContext } from "../node/context";
 import type { Fingerprints } from "../pki/fingerprints";
+import type { KeyPlan } from "../pki/versions";
 import type { Platform } from "../platforms/platform";
 
 export interface ClusterArgs extends RestoreSource {
@@ -26,6 +27,12 @@ export interface ClusterArgs extends RestoreSource {
     readonly keyVersion?: number;
     /** Fingerprints of the running cluster's CA keys, service account key and encryption seed. @default none */
     readonly keys?: Fingerprints;
+    /** @default one generated set of keys */
+    readonly keyPlan?: KeyPlan;
+    /** Whether this stack did not create the cluster. @default false */
+    readonly isAdopted?: boolean;
+    /** Whether the last completed `pulumi up` only observed the cluster. @default false */
+    readonly wasObserved?: boolean;
     /** The start time of this `pulumi up`, in ISO 8601. */
     readonly now: string;
     /** The entries of `manifests` and `charts`. @default none */

@@ -1,6 +1,4 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { Admission } from "../node/admission";
-import type { Initialized } from "./initialize";
 import type { Node } from "../node/node";
 import type { Platform } from "../platforms/platform";
 import { loginOf, type Machine } from "../machine/machine";
@@ -28,12 +26,6 @@ export function nodeFacts(machines: readonly Machine[], version: string): pulumi
             })),
         ),
     );
-}
-
-/** For each node name, the machine that was allowed to join under that name. */
-export function admissionsOf({ controlPlanes, pools }: Initialized): pulumi.Output<Record<string, Admission>> {
-    const nodes = [...controlPlanes, ...pools.flatMap(({ workers }) => workers.map(({ args }) => args))];
-    return pulumi.all(Object.fromEntries(nodes.map(({ machine, admission }) => [machine.name, admission])));
 }
 
 /** The earliest certificate expiry date of each control plane. */

@@ -6,12 +6,13 @@ import { Etcd } from "../etcd/etcd";
 import { sendSnapshot } from "../etcd/sendSnapshot";
 import { type Machine, resourceNameOf } from "../machine/machine";
 import { StepServer } from "../machine/stepServer";
-import { admissionOf } from "../node/admission";
+import { type Admission, admissionOf } from "../node/admission";
 import type { NodeArgs } from "../node/context";
 import { declareDocuments } from "../node/description";
 import { Node } from "../node/node";
 import { WorkerPool } from "../workers/workerPool";
-import type { PhaseArgs } from "./clusterArgs";
+import { adoptionRecord } from "./adopt";
+import type { ClusterArgs, PhaseArgs } from "./clusterArgs";
 
 /** How many workers the program works on at once. Each has at most one SSH connection open. */
 const workersAtOnce = 32;
@@ -55,11 +56,14 @@ export function initialize(args: PhaseArgs, removalMarker: pulumi.Resource): Ini
     // upgrade checks.
     const newEtcd = exists ? [] : (etcd?.settle([]) ?? []);
     const ready = [...nodes.map(({ prepared }) => prepared), ...first.keys, ...sent, ...newEtcd];
-    const record = first.initializeCluster(
-        `${name}-init`,
-        { after: exists ? "exists" : ready, snapshotChecksum: snapshot.checksum },
-        { parent },
-    );
+    const record =
+        exists && args.wasObserved === true
+            ? adoptionRecord(args)
+            : first.initializeCluster(
+                  `${name}-init`,
+                  { after: exists ? "exists" : ready, snapshotChecksum: snapshot.checksum },
+                  { parent },
+              );
     const isUpToDate = exists || pulumi.runtime.isDryRun() ? Promise.resolve(false) : record.ranAsDescribed();
     return { controlPlanes, pools, etcd, record, isUpToDate };
 }
@@ -82,15 +86,20 @@ function workerPools(args: PhaseArgs): WorkerPool[] {
         });
 }
 
-function nodeArgs(
+/** When a machine was allowed to join. */
+export function admissionOfMachine(
     machine: Machine,
-    { config, platform, renewals, workerCertificatesIssued, admissions, now, keyVersion, context }: PhaseArgs,
-): NodeArgs {
-    const role = machine.role === "control-plane" ? "control-plane" : "worker";
-    const renewal = (role === "worker" ? workerCertificatesIssued : renewals[machine.name]) ?? "";
-    const admission = pulumi
+    { admissions, now, keyVersion }: ClusterArgs,
+): pulumi.Output<Admission> {
+    return pulumi
         .unsecret(machine.identity)
         .apply((identity) => admissionOf(admissions[machine.name], identity, now, keyVersion));
+}
+
+function nodeArgs(machine: Machine, args: PhaseArgs): NodeArgs {
+    const { config, platform, renewals, workerCertificatesIssued, context } = args;
+    const role = machine.role === "control-plane" ? "control-plane" : "worker";
+    const renewal = (role === "worker" ? workerCertificatesIssued : renewals[machine.name]) ?? "";
     const { kubelet, containerd } = poolOf(config, machine.name) ?? { kubelet: {}, containerd: "" };
     const dependsOn = platform.wayToEndpoint;
     return {
@@ -101,7 +110,7 @@ function nodeArgs(
         kubeletExtraArgs: context.kubeletFlags[machine.name],
         containerd,
         renewal,
-        admission,
+        admission: admissionOfMachine(machine, args),
         context,
         dependsOn,
         ...nodeSettings(config, machine.name),

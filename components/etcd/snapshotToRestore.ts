@@ -11,14 +11,20 @@ import { checkSnapshot, noSnapshot, type Snapshot } from "./snapshotFile";
  * Verifies the snapshot that `restoreFrom` names, after downloading it if it is in S3. This runs before any machine is
  * deleted. `lastKey` is the snapshot encryption key that the previous `pulumi up` used.
  */
-export async function snapshotToRestore(config: ClusterConfig, lastKey: string | undefined): Promise<Snapshot> {
+export async function snapshotToRestore(
+    config: ClusterConfig,
+    lastKey: string | undefined,
+    olderKeys: readonly string[] = [],
+): Promise<Snapshot> {
     const { restoreFrom: from = "", etcdSnapshotsKey: key = lastKey } = config;
     if (!isInS3(from)) {
         return checkSnapshot(from);
     }
     try {
         const backups = join(".state", pulumi.getStack(), "backups");
-        return await checkSnapshot(await fetchSnapshot({ url: from, access: bucketAccessOf(config), key, backups }));
+        return await checkSnapshot(
+            await fetchSnapshot({ url: from, access: bucketAccessOf(config), key, olderKeys, backups }),
+        );
     } catch (error) {
         return { ...noSnapshot, problems: [`restoreFrom: ${from}: ${messageOf(error)}`] };
     }

@@ -154,7 +154,7 @@ export function admitValues(args: MemberArgs): Values {
 export function clientValues(identity: Pki, endpoints: pulumi.Output<string[]>): Values {
     return {
         ETCD_ENDPOINTS: endpoints,
-        ETCD_CA: identity.ca("etcd").certPem,
+        ETCD_CA: identity.ca("etcd").bundlePem,
         ETCD_CERTIFICATE: identity.etcdSteps?.certPem ?? "",
         ETCD_KEY: identity.etcdSteps?.keyPem ?? "",
     };
@@ -189,17 +189,21 @@ export function settleValues(args: MemberArgs, certificates: MemberCertificates)
 
 function fileValues({ machine, context }: MemberArgs, { server, peer }: MemberCertificates): Values {
     const files = {
-        "ca.crt": context.pki.ca("etcd").certPem,
+        "ca.crt": context.pki.ca("etcd").bundlePem,
         "server.crt": server.certPem,
         "server.key": server.keyPem,
         "peer.crt": peer.certPem,
         "peer.key": peer.keyPem,
     };
+    // etcd reads its CAs only when it starts, and a changed unit restarts it.
+    const { rotation } = context.pki;
+    const comment = rotation === undefined ? "" : `\n# Key rotation ${rotation.count}: ${rotation.phase}`;
     return {
         PKI_NAMES: Object.keys(files),
         PKI_CONTENTS: pulumi.all(Object.values(files)).apply((texts) => texts.map((text) => text.trimEnd())),
-        ETCD_UNIT: machine.address.apply((address) =>
-            etcdUnit(etcdFlags(machine.name, address, context.clusterConfiguration.etcdExtraArgs)),
+        ETCD_UNIT: machine.address.apply(
+            (address) =>
+                etcdUnit(etcdFlags(machine.name, address, context.clusterConfiguration.etcdExtraArgs)) + comment,
         ),
     };
 }

@@ -248,6 +248,29 @@ export interface KubeadmClusterArgs {
      */
     encryptionKeyVersion?: pulumi.Input<number>;
     /**
+     * Revocable kubeconfigs by name, each with `role`, and optionally `namespaces` and `days`.
+     */
+    kubeconfigs?: pulumi.Input<Record<string, any>>;
+    /**
+     * Your own `ca`, `frontProxyCa`, `etcdCa` or `serviceAccountKey`, as PEM text.
+     */
+    pki?: pulumi.Input<Record<string, any>>;
+    /**
+     * Algorithm of the CAs and keys that are generated for a new cluster or a rotation: `ECDSA-P256`,
+     * `ECDSA-P384`, `RSA-2048`, `RSA-3072` or `RSA-4096`.
+     */
+    keyAlgorithm?: pulumi.Input<string>;
+    /**
+     * Replaces the CAs, the service account key and the encryption seed, in the phases `trust`, `sign` and
+     * `finish`.
+     */
+    rotation?: pulumi.Input<Record<string, any>>;
+    /**
+     * Takes over a running cluster on `hosts`: `observe` leaves its nodes as they are, and `manage` applies the
+     * configuration to them.
+     */
+    adoption?: pulumi.Input<string>;
+    /**
      * Whether nodes may use cgroup v1, which Kubernetes rejects by default since 1.35.
      */
     allowCgroupV1?: pulumi.Input<boolean>;
@@ -338,7 +361,11 @@ export interface KubeadmClusterArgs {
      * SSH private key for all machines in `hosts`. Set it with `npm run pulumi -- config set --secret hostsKey <
      * FILE`.
      */
-    hostsKey: pulumi.Input<string>;
+    hostsKey?: pulumi.Input<string>;
+    /**
+     * Whether to log in to the machines in `hosts` with your SSH agent instead of `hostsKey`.
+     */
+    hostsAgent?: pulumi.Input<boolean>;
     /**
      * SSH jump host, `load-balancer` or `admin`, if your computer cannot reach the other machines in `hosts`
      * directly.

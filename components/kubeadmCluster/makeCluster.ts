@@ -1,28 +1,20 @@
 import * as pulumi from "@pulumi/pulumi";
-import { throwAll } from "../../base/problems";
 import { userReleases } from "../addons/releases/userReleases";
 import { advise, adviseOfMirrors, announceEffects } from "../changes/announce";
 import { changeEffects } from "../changes/changeEffects";
-import { facts, knownNodes, parseFacts } from "../changes/clusterFacts";
+import { knownNodes } from "../changes/clusterFacts";
 import { configDigest } from "../changes/configDigest";
 import { keyVersionOf } from "../changes/encryption";
 import { nameInUrn, type Resources } from "../changes/lastOutputs";
-import { recognizeMachines } from "../changes/newHostKeys";
-import { type LastOutputs, carryOverFacts } from "../changes/remembered";
-import { asksForRestore, neverRestored } from "../changes/restores";
-import { approve, firstApproval } from "../changes/safeguards";
-import { savedState } from "../changes/savedState";
-import { validateUpdate } from "../changes/updateRules";
+import { planUpdate } from "../changes/planUpdate";
+import type { LastOutputs } from "../changes/remembered";
 import { type ClusterAccess, clusterAccess } from "../cluster/access";
 import { Cluster } from "../cluster/cluster";
 import { clusterDataMarker } from "../cluster/restore";
 import { StateRecord } from "../cluster/stateRecord";
-import { noSnapshot } from "../etcd/snapshotFile";
-import { snapshotToRestore } from "../etcd/snapshotToRestore";
 import { trackSteps } from "../machine/remoteScript";
 import { logStepWarnings } from "../machine/stepWarnings";
 import type { MachineRecords, Platform } from "../platforms/platform";
-import { endpointForNodes } from "../platforms/platforms";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { configWarnings } from "../../config/warnings";
 import { appsOutput } from "./appsOutput";
@@ -77,21 +69,15 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
     const { config, last, resources, createPlatform, within } = request;
     const { prefix = "", ...opts } = within ?? {};
     const releases = userReleases(config);
-    const before = parseFacts(last.facts);
-    const asked = asksForRestore(before?.restore ?? neverRestored, config.restoreFrom ?? "");
-    const snapshot = asked ? await snapshotToRestore(config, last.etcdSnapshotsKey) : noSnapshot;
-    const remembered = carryOverFacts(config, before, last, snapshot);
-    const machines = await recognizeMachines(config, before, remembered, opts);
-    const after = { ...facts(config, endpointForNodes(config), remembered), ...machines };
-    const stepsAtOnce = Number(process.env["PULUMI_NODEJS_PARALLEL"]) || Infinity;
-    throwAll("this change", [...snapshot.problems, ...validateUpdate(last.facts, after, stepsAtOnce)]);
-    const { serial, keys, confirmed } =
-        before === undefined
-            ? firstApproval
-            : await approve(
-                  { config, releases, before, after, last, state: savedState(resources, before, prefix) },
-                  opts,
-              );
+    const {
+        before,
+        after,
+        snapshot,
+        isRestored: asked,
+        keyPlan,
+        approval,
+    } = await planUpdate({ config, last, resources, releases, prefix }, opts);
+    const { serial, keys, confirmed } = approval;
     await announceEffects(before === undefined ? [] : changeEffects(before, after), within?.parent);
     await Promise.all(configWarnings(config).map((warning) => advise(warning, within?.parent)));
     await adviseOfMirrors(await checkMirrors(config), within?.parent);
@@ -117,6 +103,9 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
             admissions: before?.admissions ?? {},
             keyVersion: keyVersionOf(before === undefined || asked ? after : before),
             keys,
+            keyPlan,
+            isAdopted: after.adoption !== undefined,
+            wasObserved: before?.adoption === "observe",
             now: new Date().toISOString(),
             origin,
             snapshot,

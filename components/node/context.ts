@@ -21,6 +21,7 @@ import { setsServingCertificate } from "../../config/kubeletCertificates";
 import type { Sysctls } from "./sysctls";
 import { adminKubeconfig } from "../pki/kubeconfig";
 import type { CertificateAndKey, Pki } from "../pki/pki";
+import { signerPatch } from "../pki/pkiFiles";
 import type { CredentialProvider, Endpoint, Platform } from "../platforms/platform";
 import type { Machine } from "../machine/machine";
 import type { Downloads } from "../machine/downloads";
@@ -69,6 +70,8 @@ export interface NodeContext extends Downloads {
     readonly kubeletFlags: KubeletFlags;
     readonly credentialProvider: CredentialProvider | undefined;
     readonly pki: Pki;
+    /** Whether some nodes may have been set up without this program. @default false */
+    readonly isAdopted?: boolean;
     /** Identifies the snapshot that the cluster was last restored from; empty if it was never restored. */
     readonly origin: string;
     /** The machine on which kubectl runs. `adminKubeconfig` is its secret kubeconfig. */
@@ -114,12 +117,20 @@ export interface NodeArgs extends JoiningArgs {
 
 /** Builds the settings shared by all nodes of a cluster. */
 export function nodeContext(
-    { config, platform, origin }: Pick<NodeContext, "origin"> & { config: ClusterConfig; platform: Platform },
+    {
+        config,
+        platform,
+        origin,
+        isAdopted = false,
+    }: Pick<NodeContext, "origin" | "isAdopted"> & { config: ClusterConfig; platform: Platform },
     pki: Pki,
     etcdMachines: readonly Machine[],
 ): NodeContext {
+    const isRotating = pki.rotation !== undefined && pki.rotation.phase !== "finish";
+    const patches = { ...config.patches, ...(isRotating ? signerPatch : {}) };
     return {
-        ...joiningContext(config, platform, pki, etcdMachines),
+        ...joiningContext({ ...config, patches, keyAlgorithm: pki.algorithm }, platform, pki, etcdMachines),
+        isAdopted,
         pki,
         origin,
         admin: platform.admin,

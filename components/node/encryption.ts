@@ -3,7 +3,6 @@ import { encryptionFile } from "../../config/encryption";
 import { nodeNameOf } from "../machine/machine";
 import { RemoteScript } from "../machine/remoteScript";
 import { Script } from "../machine/script";
-import { encryptionKeys } from "../pki/encryptionKeys";
 import type { NodeArgs } from "./context";
 
 const script = new Script("components/node/set-encryption.sh");
@@ -24,7 +23,7 @@ export function encryptionStep(
     const values = {
         NODE: nodeNameOf(machine),
         FILE: encryptionFile,
-        KEYS: pki.encryptionSeed.apply((seed) => encryptionKeys(seed, encryptionKeyVersion)),
+        KEYS: pki.encryptionKeys,
         LEAST_VERSION: use === "write" ? encryptionKeyVersion : admission.apply(({ keyVersion = 0 }) => keyVersion),
     };
     const { connection, identity } = machine;

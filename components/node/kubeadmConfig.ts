@@ -24,6 +24,7 @@ export interface ClusterConfigurationArgs extends Pick<
     | "extraVolumes"
     | "extraEnvs"
     | "kubeProxyMode"
+    | "keyAlgorithm"
 > {
     /** `host:port` of the load balancer. */
     readonly controlPlaneEndpoint: string;
@@ -93,7 +94,7 @@ export function clusterConfiguration(args: ClusterConfigurationArgs): string {
         controlPlaneEndpoint: args.controlPlaneEndpoint,
         ...(args.imageRepository === undefined ? {} : { imageRepository: args.imageRepository }),
         networking: { podSubnet: args.podSubnet, serviceSubnet: args.serviceSubnet, dnsDomain: args.dnsDomain },
-        encryptionAlgorithm: "ECDSA-P256",
+        encryptionAlgorithm: args.keyAlgorithm ?? "ECDSA-P256",
         apiServer: {
             certSANs: args.certSANs,
             extraArgs: apiServerArgs(args.apiServerExtraArgs),

@@ -1,6 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import type { Admission } from "./admission";
 import { initRecord } from "../machine/initRecord";
 import type { NodeArgs } from "./context";
 import {
@@ -31,7 +30,7 @@ import {
     joinMember,
     membership,
     prepareControlPlane,
-    settleControlPlane,
+    settleScript,
 } from "./scripts";
 
 /** The arguments of `kubeadm init`. */
@@ -165,7 +164,7 @@ export class Node extends pulumi.ComponentResource {
             `${this.name}-settle`,
             {
                 ...this.onMachine("run"),
-                script: settleControlPlane,
+                script: settleScript(this.args),
                 values: settleValues(this.args),
                 httpProxy: this.args.context.httpProxy,
                 limitSeconds: 3000,
@@ -197,10 +196,6 @@ export class Node extends pulumi.ComponentResource {
 
     get machine(): Machine {
         return this.args.machine;
-    }
-
-    get admission(): pulumi.Output<Admission> {
-        return this.args.admission;
     }
 
     /** The earliest expiry date of the node's kubeadm certificates, such as `2027-11-21`. */

@@ -1,4 +1,5 @@
 import { Script } from "../machine/script";
+import type { NodeArgs } from "./context";
 
 /** The script that installs the container runtime and Kubernetes on a new machine. */
 export const prepare = new Script(
@@ -82,3 +83,13 @@ export const settleControlPlane = settleWorker.with(
     "records.sh",
 );
 export const membership = new Script("components/node/membership.sh", "kubectl.sh", "drained.sh");
+
+/** settle.sh for a node, with the optional parts that its cluster needs. */
+export function settleScript({ role, context }: NodeArgs): Script {
+    const script = role === "worker" ? settleWorker : settleControlPlane;
+    const parts = [
+        ...(context.isAdopted === true ? ["convert-node.sh"] : []),
+        ...(context.pki.rotation === undefined ? [] : ["rotate-keys.sh"]),
+    ];
+    return parts.length === 0 ? script : script.with(...parts);
+}

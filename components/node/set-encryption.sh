@@ -18,6 +18,7 @@ main() {
     fail "the machine already has key version $known, but encryptionKeyVersion is ${#KEYS[@]}" \
       "a key rotation was started and then reverted; Secrets may be encrypted with that key" \
       "set encryptionKeyVersion to $known, then run \`pulumi up\` again"
+  refuse_other_keys "$known"
   install -d -m 0700 "${FILE%/*}"
   write_file "$FILE" 0600 "$(configuration $((writing > LEAST_VERSION ? writing : LEAST_VERSION)))" || true
   sync "$FILE" "${FILE%/*}"
@@ -26,6 +27,16 @@ main() {
   wait_for 300 "the API server to load the keys" api_server_loaded_file ||
     fail "the API server has not loaded the keys: ${LAST_SEEN:-it still uses the old ones}" "the API server is not running, or cannot read $FILE" \
       "see the API server's log, or replace this machine, then run \`pulumi up\` again"
+}
+
+# refuse_other_keys COUNT: fails if one of the machine's keys would be overwritten.
+refuse_other_keys() {
+  local version
+  for ((version = 1; version <= $1; version++)); do
+    [[ $(<"$FILE") == *"$(provider "$version")"* ]] ||
+      fail "the machine has a different key of version $version, and Secrets may be encrypted with it" \
+        "$FILE was edited, or another Pulumi state wrote it" "use the Pulumi state that wrote the key; if no Secret needs it, delete the file"
+  done
 }
 
 # configuration VERSION: prints the EncryptionConfiguration with key VERSION first, so that it encrypts. All other keys

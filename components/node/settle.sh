@@ -14,9 +14,12 @@ main() {
   install_containerd
   import_images "${IMAGES[@]}"
   install_programs kubeadm kubectl
+  if_included convert_node
+  if_included rotate_keys
   place_files
   if [[ $ROLE == control-plane ]]; then
     reconcile_control_plane
+    if_included publish_authorities
   fi
   reconcile_kubelet
   clear_fetched
@@ -25,6 +28,11 @@ main() {
     print_certificate_expiry
   fi
   record_managed_files "${own[@]}"
+}
+
+# if_included FUNCTION: calls a function of an optional part.
+if_included() {
+  if declare -F "$1" >/dev/null; then "$1"; fi
 }
 
 # record_managed_files FILE...: records checksums of these files and all others that this step writes, for drift

@@ -212,6 +212,9 @@ export function settleValues(args: NodeArgs): Values {
             kubeletArgList(node).map(({ name, value }) => `--${name}=${value}`),
         ),
         ...downloadValues(context),
+        ...(context.pki.rotation && {
+            CA_BUNDLE: context.pki.ca("kubernetes").bundlePem.apply((pem) => pem.trimEnd()),
+        }),
         DIRECT: noProxyHosts(args),
         ...fileValues(args),
     };

@@ -1,25 +1,35 @@
-import { X509Certificate, createHash } from "node:crypto";
+import { X509Certificate, createHash, createPublicKey } from "node:crypto";
 import { isIP } from "node:net";
 import type * as pulumi from "@pulumi/pulumi";
+import type * as tls from "@pulumi/tls";
+import type { KeyAlgorithm } from "./versions";
 
 /** A certificate authority. `file` is its path below /etc/kubernetes/pki, without `.crt` or `.key`. */
 export interface Authority {
     readonly commonName: string;
     readonly file: string;
+    /** Its field in the config key `pki`. */
+    readonly field: string;
 }
 
 /** The CAs that kubeadm expects on a control plane. kubeadm signs all its certificates with them. */
 export const authorities = {
-    kubernetes: { commonName: "kubernetes", file: "ca" },
-    "front-proxy": { commonName: "front-proxy-ca", file: "front-proxy-ca" },
-    etcd: { commonName: "etcd-ca", file: "etcd/ca" },
+    kubernetes: { commonName: "kubernetes", file: "ca", field: "ca" },
+    "front-proxy": { commonName: "front-proxy-ca", file: "front-proxy-ca", field: "frontProxyCa" },
+    etcd: { commonName: "etcd-ca", file: "etcd/ca", field: "etcdCa" },
 } as const satisfies Record<string, Authority>;
 
 /** Selects one of the cluster's three CAs, as in `pki.ca("etcd")`. */
 export type AuthorityName = keyof typeof authorities;
 
-/** The algorithm of all private keys in the cluster's PKI. */
-export const keyType = { algorithm: "ECDSA", ecdsaCurve: "P256" };
+export function keyTypeOf(name: KeyAlgorithm): tls.PrivateKeyArgs {
+    const [algorithm = "", size = ""] = name.split("-");
+    return algorithm === "RSA" ? { algorithm, rsaBits: Number(size) } : { algorithm, ecdsaCurve: size };
+}
+
+export function publicKeyOf(privateKeyPem: string): string {
+    return createPublicKey(privateKeyPem).export({ type: "spki", format: "pem" }).toString();
+}
 
 const day = 24;
 
@@ -44,9 +54,8 @@ export interface Leaf {
 export const leafValidityHours = 365 * day;
 
 /**
- * The client certificate in the user's kubeconfig. Its group gets admin rights from a kubeadm ClusterRoleBinding, so
- * the rights can be revoked, unlike those of `system:masters`. `pulumi up` renews the certificate in the 30 days before
- * it expires.
+ * The client certificate in the user's kubeconfig. Only a rotation revokes it. `pulumi up` renews it in the 30 days
+ * before it expires.
  */
 export const adminCertificate: Leaf = {
     commonName: "kubernetes-admin",

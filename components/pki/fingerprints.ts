@@ -2,9 +2,10 @@ import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
 import { throwAll } from "../../base/problems";
+import type { GivenPki } from "../../config/values/pki";
 
 /**
- * The CA keys and other secrets that must never change. Each entry maps a Pulumi resource's name suffix to the property
+ * The CA keys and other secrets that only a rotation replaces. Each entry maps a Pulumi resource's name suffix to the property
  * that is hashed to detect a change.
  */
 export const permanentKeys = {
@@ -14,6 +15,16 @@ export const permanentKeys = {
     "service-account-key": "publicKeyPem",
     "encryption-seed": "result",
 } as const;
+
+/** The private keys that the user gave, by their names in `permanentKeys`. */
+export function givenKeys(pki: GivenPki): Readonly<Record<string, string | undefined>> {
+    return {
+        "kubernetes-key": pki.ca?.keyPem,
+        "front-proxy-key": pki.frontProxyCa?.keyPem,
+        "etcd-key": pki.etcdCa?.keyPem,
+        "service-account-key": pki.serviceAccountKey,
+    };
+}
 
 /** Hashes of the CA keys and the other secrets in `permanentKeys`, by name. */
 export type Fingerprints = Readonly<Record<string, string>>;

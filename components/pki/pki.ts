@@ -1,34 +1,31 @@
 import * as pulumi from "@pulumi/pulumi";
-import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
-import type { Authority, AuthorityName, Leaf } from "./certificates";
+import type { AuthorityName, Leaf } from "./certificates";
+import { adminCertificate, caCertHash, etcdCertificates, keyTypeOf, stepsCertificate } from "./certificates";
+import { encryptionKeys, snapshotKey } from "./encryptionKeys";
+import type { Fingerprints } from "./fingerprints";
+import { type CertificateAndKey, Generation, type KeyPair } from "./generation";
+import { controlPlaneFiles, type PkiFile } from "./pkiFiles";
 import {
-    adminCertificate,
-    authorities,
-    authorityValidityHours,
-    caCertHash,
-    etcdCertificates,
-    keyType,
-    stepsCertificate,
-} from "./certificates";
-import { type Fingerprints, verifiedFingerprint } from "./fingerprints";
+    type CountedRotation,
+    defaultSource,
+    finishedVersion,
+    type KeyAlgorithm,
+    type KeyPlan,
+    neverRotated,
+    type RotationRecord,
+    signingVersion,
+    trustedVersions,
+    versioned,
+} from "./versions";
 
-/** A certificate and its key, both PEM; the key is secret. */
-export interface CertificateAndKey {
-    readonly certPem: pulumi.Output<string>;
-    readonly keyPem: pulumi.Output<string>;
-}
+export type { CertificateAndKey, PkiFile };
 
-/** A public and a private key, both PEM; the private key is secret. */
-export interface KeyPair {
-    readonly publicKeyPem: pulumi.Output<string>;
-    readonly privateKeyPem: pulumi.Output<string>;
-}
-
-/** A file to write on a machine, with its mode in octal. */
-export interface PkiFile {
-    readonly content: string;
-    readonly mode: "0600" | "0644";
+/** The CA that signs. */
+export interface Signer extends CertificateAndKey {
+    /** All trusted certificates: this CA's and, during a rotation, the other generation's. */
+    readonly bundlePem: pulumi.Output<string>;
+    readonly version: number;
 }
 
 export interface PkiArgs {
@@ -41,11 +38,15 @@ export interface PkiArgs {
      * Whether Pulumi refuses to delete or replace the CA keys, service account key and encryption seed. @default false
      */
     readonly protect?: boolean;
+    /** @default one generated set of keys */
+    readonly plan?: KeyPlan | undefined;
+    /** @default 0 */
+    readonly encryptionKeyVersion?: number | undefined;
 }
 
 /** The cluster's PKI: its CAs, its service account key, and the client certificates for administrators. */
 export class Pki extends pulumi.ComponentResource {
-    /** The key that signs service account tokens. */
+    /** The private key that signs service account tokens, and all public keys that verify them. */
     readonly serviceAccountKey: KeyPair;
     /** The client certificate in the user's kubeconfig. */
     readonly admin: CertificateAndKey;
@@ -61,69 +62,131 @@ export class Pki extends pulumi.ComponentResource {
     readonly etcdSteps?: CertificateAndKey;
     /** The seed from which the encryption keys are derived. Secret; it is never copied to a machine. */
     readonly encryptionSeed: pulumi.Output<string>;
+    /** The keys that encrypt Secrets, from version 1 upwards. Secret. */
+    readonly encryptionKeys: pulumi.Output<string[]>;
+    /** The seed of the workers' keys and tokens, which changes together with the signing CA. Secret. */
+    readonly workerSeed: pulumi.Output<string>;
     readonly fingerprints: pulumi.Output<Fingerprints>;
+    /** The algorithm of the keys that kubeadm generates. */
+    readonly algorithm: KeyAlgorithm;
+    /** Undefined if no rotation was ever started. */
+    readonly rotation: CountedRotation | undefined;
 
-    private readonly authorities: Record<AuthorityName, CertificateAndKey>;
+    private readonly authorities: Record<AuthorityName, Signer>;
 
-    constructor(
-        name: string,
-        { etcd, renewBeforeDays, expected = {}, protect = false }: PkiArgs,
-        opts?: pulumi.ComponentResourceOptions,
-    ) {
+    constructor(name: string, args: PkiArgs, opts?: pulumi.ComponentResourceOptions) {
         super("kubeadm:index:Pki", name, {}, opts);
+        const record = args.plan?.record;
+        const { trusted, signing, finished } = declareGenerations(name, args, this);
+        const { keys, recorded } = declareHistory(`${name}-rotation`, args, finished, this);
+        const bundle = (pem: (generation: Generation) => pulumi.Output<string>): pulumi.Output<string> =>
+            record === undefined ? pem(signing) : recorded(pulumi.concat(...trusted.map(pem)));
+        const signer = (ca: AuthorityName): Signer => ({
+            ...signing.authorities[ca],
+            bundlePem: bundle(({ authorities }) => authorities[ca].certPem),
+            version: signing.args.version,
+        });
 
-        const permanent = { parent: this, ...(protect ? { protect } : {}) };
-        const fingerprints: Record<string, pulumi.Output<string>> = {};
-        // Yields a secret only after checking that its key is unchanged, so that a regenerated key never reaches a
-        // machine.
-        const verified = (key: string, covered: pulumi.Output<string>, secret = covered): pulumi.Output<string> => {
-            fingerprints[key] = verifiedFingerprint(key, covered, expected[key]);
-            return pulumi.all([secret, fingerprints[key]]).apply(([text]) => text);
+        this.rotation = record?.to;
+        this.algorithm = signing.args.source.algorithm;
+        this.authorities = {
+            kubernetes: signer("kubernetes"),
+            "front-proxy": signer("front-proxy"),
+            etcd: signer("etcd"),
         };
-        const permanentKey = (key: string): KeyPair => {
-            const { publicKeyPem, privateKeyPem } = createKey(`${name}-${key}`, permanent);
-            return { publicKeyPem, privateKeyPem: verified(`${key}-key`, publicKeyPem, privateKeyPem) };
+        this.serviceAccountKey = {
+            publicKeyPem: bundle(({ serviceAccountKey }) => serviceAccountKey.publicKeyPem),
+            privateKeyPem: signing.serviceAccountKey.privateKeyPem,
         };
-        const made = Object.entries(authorities).map(([ca, authority]) => [
-            ca,
-            createAuthority(`${name}-${ca}`, authority, permanentKey(ca), this),
-        ]);
-        // The cast is safe because there is one entry for each name in `authorities`.
-        this.authorities = Object.fromEntries(made) as Record<AuthorityName, CertificateAndKey>;
-        this.serviceAccountKey = permanentKey("service-account");
         this.admin = issue(`${name}-admin`, this.ca("kubernetes"), adminCertificate, this);
         this.steps = issue(`${name}-steps`, this.ca("kubernetes"), stepsCertificate, this);
-        if (etcd === "external") {
-            const { client } = etcdCertificates(renewBeforeDays);
+        if (args.etcd === "external") {
+            const { client } = etcdCertificates(args.renewBeforeDays);
             this.etcdClient = issue(`${name}-etcd-client`, this.ca("etcd"), client, this);
             this.etcdSteps = issue(`${name}-etcd-steps`, this.ca("etcd"), stepsCertificate, this);
         }
-        // Always create the seed of the encryption keys, even if encryption is off, so that no config change can delete
-        // it.
-        const seed = new random.RandomPassword(`${name}-encryption-seed`, { length: 64, special: false }, permanent);
-        this.encryptionSeed = verified("encryption-seed", seed.result);
-        this.fingerprints = pulumi.output(fingerprints);
+        this.encryptionSeed = finished.seed;
+        this.encryptionKeys = recorded(keys);
+        this.workerSeed = signing.seed;
+        this.fingerprints = pulumi.output(
+            Object.fromEntries(trusted.flatMap((each) => Object.entries(each.fingerprints))),
+        );
         this.caCertHash = this.ca("kubernetes").certPem.apply(caCertHash);
-        this.controlPlaneFiles = controlPlaneFiles(this.authorities, this.serviceAccountKey, this.etcdClient);
+        this.controlPlaneFiles = pulumi
+            .output({ cas: this.authorities, serviceAccountKey: this.serviceAccountKey, etcdClient: this.etcdClient })
+            .apply(controlPlaneFiles);
 
         this.registerOutputs({ caCertHash: this.caCertHash });
     }
 
     /** One of the cluster's certificate authorities. */
-    ca(name: AuthorityName): CertificateAndKey {
+    ca(name: AuthorityName): Signer {
         return this.authorities[name];
     }
 }
 
-/** Creates a private key and a certificate signed by `ca`. If `address` is given, it and 127.0.0.1 become IP SANs. */
-export function issue(
+function declareGenerations(
     name: string,
-    ca: CertificateAndKey,
+    { plan, expected = {}, protect = false }: PkiArgs,
+    parent: Pki,
+): { trusted: Generation[]; signing: Generation; finished: Generation } {
+    const rotation = plan?.record?.to ?? neverRotated;
+    const declare = (version: number, isProtected: boolean): Generation => {
+        const source = plan?.sources.get(version) ?? defaultSource;
+        return new Generation(name, { version, source, expected, protect: isProtected, parent });
+    };
+    const signing = declare(signingVersion(rotation), protect);
+    // The next phase may delete the generation that does not sign.
+    const others = trustedVersions(rotation)
+        .slice(1)
+        .map((version) => declare(version, false));
+    const finished = others.find(({ args }) => args.version === finishedVersion(rotation)) ?? signing;
+    return { trusted: [signing, ...others], signing, finished };
+}
+
+/** Saves the rotation's record, if there is one. `recorded` delays a value until then. */
+function declareHistory(
+    name: string,
+    { plan, encryptionKeyVersion = 0, protect = false }: PkiArgs,
+    { seed, args: { source } }: Generation,
+    parent: Pki,
+): { keys: pulumi.Output<string[]>; recorded: <T>(value: pulumi.Output<T>) => pulumi.Output<T> } {
+    const record = plan?.record;
+    const kept = [...new Set([...(source.given.encryptionKeys ?? []), ...(record?.encryptionKeys ?? [])])];
+    const allKeys = (text: string): string[] => [
+        ...kept,
+        ...encryptionKeys(text, encryptionKeyVersion).slice(kept.length),
+    ];
+    const keys = seed.apply((text) => allKeys(text).slice(0, encryptionKeyVersion));
+    if (record === undefined) {
+        return { keys, recorded: (value) => value };
+    }
+    const input = seed.apply((text) => {
+        const snapshotKeys = [...new Set([...record.snapshotKeys, snapshotKey(text)])];
+        return JSON.stringify({ ...record, encryptionKeys: allKeys(text), snapshotKeys } satisfies RotationRecord);
+    });
+    const { urn } = new pulumi.Stash(
+        name,
+        { input: pulumi.secret(input) },
+        { parent, ...(protect ? { protect } : {}) },
+    );
+    return { keys, recorded: (value) => pulumi.all([urn, value]).apply(() => value) };
+}
+
+/**
+ * Creates a private key and a certificate signed by `ca`. If `address` is given, it and 127.0.0.1 become IP SANs. A new
+ * generation of the CA gets a new key, because the old one may have leaked with the old CA.
+ */
+export function issue(
+    leaf: string,
+    ca: Signer,
     { commonName, organization, dnsNames, ipAddresses = [], uses, validityHours, earlyRenewalHours }: Leaf,
     parent: pulumi.Resource,
     address?: pulumi.Output<string>,
 ): CertificateAndKey {
-    const { privateKeyPem } = createKey(name, { parent });
+    const name = versioned(leaf, ca.version);
+    const key = new tls.PrivateKey(`${name}-key`, keyTypeOf("ECDSA-P256"), { parent });
+    const privateKeyPem = pulumi.secret(key.privateKeyPem);
     const request = new tls.CertRequest(
         `${name}-request`,
         {
@@ -147,63 +210,4 @@ export function issue(
         { parent },
     );
     return { certPem: certificate.certPem, keyPem: privateKeyPem };
-}
-
-function createKey(name: string, opts: pulumi.CustomResourceOptions): KeyPair {
-    const key = new tls.PrivateKey(`${name}-key`, keyType, opts);
-    return { publicKeyPem: key.publicKeyPem, privateKeyPem: pulumi.secret(key.privateKeyPem) };
-}
-
-function createAuthority(
-    name: string,
-    authority: Authority,
-    { privateKeyPem }: KeyPair,
-    parent: Pki,
-): CertificateAndKey {
-    const certificate = new tls.SelfSignedCert(
-        name,
-        {
-            privateKeyPem,
-            subject: { commonName: authority.commonName },
-            isCaCertificate: true,
-            allowedUses: ["cert_signing", "crl_signing", "digital_signature"],
-            setSubjectKeyId: true,
-            validityPeriodHours: authorityValidityHours,
-        },
-        { parent },
-    );
-    return { certPem: certificate.certPem, keyPem: privateKeyPem };
-}
-
-function controlPlaneFiles(
-    made: Record<AuthorityName, CertificateAndKey>,
-    { publicKeyPem, privateKeyPem }: KeyPair,
-    etcdClient: CertificateAndKey | undefined,
-): pulumi.Output<Record<string, PkiFile>> {
-    return pulumi
-        .all([made, publicKeyPem, privateKeyPem, etcdClient])
-        .apply(([cas, saPublic, saPrivate, client]): Record<string, PkiFile> => ({
-            ...certificateFiles(authorities.kubernetes.file, cas.kubernetes),
-            ...certificateFiles(authorities["front-proxy"].file, cas["front-proxy"]),
-            // The etcd CA's key gives access to all data in etcd. With external etcd it stays in the Pulumi state, and
-            // no control plane gets it.
-            ...(client === undefined
-                ? certificateFiles(authorities.etcd.file, cas.etcd)
-                : {
-                      [`${authorities.etcd.file}.crt`]: { content: cas.etcd.certPem, mode: "0644" },
-                      ...certificateFiles("apiserver-etcd-client", client),
-                  }),
-            "sa.pub": { content: saPublic, mode: "0644" },
-            "sa.key": { content: saPrivate, mode: "0600" },
-        }));
-}
-
-function certificateFiles(
-    file: string,
-    { certPem, keyPem }: pulumi.Unwrap<CertificateAndKey>,
-): Record<string, PkiFile> {
-    return {
-        [`${file}.crt`]: { content: certPem, mode: "0644" },
-        [`${file}.key`]: { content: keyPem, mode: "0600" },
-    };
 }

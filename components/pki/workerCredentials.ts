@@ -2,7 +2,6 @@
 import { createECDH, createPrivateKey, createPublicKey, hkdfSync, type KeyObject, webcrypto } from "node:crypto";
 import { leafValidityHours } from "./certificates";
 
-const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
 const tokenLength = 22;
 /** How far a certificate is backdated, to allow for clock skew. */
 const backdateMinutes = 5;
@@ -31,7 +30,10 @@ export async function issueKubeletCertificate(worker: WorkerIdentity, address: s
     await import("reflect-metadata");
     const x509 = await import("@peculiar/x509");
     const key = keyOf(derive(worker, "kubelet key"));
-    const signingKey = createPrivateKey(ca.keyPem).export({ type: "pkcs8", format: "der" });
+    const signingKey = createPrivateKey(ca.keyPem).export({ format: "jwk" });
+    const { crv: namedCurve } = signingKey;
+    const scheme = namedCurve === undefined ? { name: "RSASSA-PKCS1-v1_5" } : { name: "ECDSA", namedCurve };
+    const algorithm = { ...scheme, hash: "SHA-256" };
     const issuer = new x509.X509Certificate(ca.certPem);
     const issuerKeyId = issuer.getExtension(x509.SubjectKeyIdentifierExtension)?.keyId;
     const certificate = await x509.X509CertificateGenerator.create({
@@ -40,7 +42,7 @@ export async function issueKubeletCertificate(worker: WorkerIdentity, address: s
         notBefore: new Date(Date.now() - backdateMinutes * 60_000),
         notAfter: new Date(Date.now() + leafValidityHours * 3_600_000),
         publicKey: new x509.PublicKey(createPublicKey(key).export({ type: "spki", format: "pem" }).toString()),
-        signingKey: await webcrypto.subtle.importKey("pkcs8", signingKey, algorithm, false, ["sign"]),
+        signingKey: await webcrypto.subtle.importKey("jwk", signingKey, algorithm, false, ["sign"]),
         signingAlgorithm: algorithm,
         extensions: [
             new x509.BasicConstraintsExtension(false, undefined, true),

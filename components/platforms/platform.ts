@@ -68,6 +68,8 @@ export interface MachineRecords {
     readonly generations: Readonly<Record<string, number>>;
     /** On the `hosts` platform: each machine's address, host key and `identity` field from when it was added. */
     readonly machines?: Readonly<Record<string, string>>;
+    /** On the `hosts` platform: the machines that were already part of the cluster when it was adopted. */
+    readonly adopted?: readonly string[];
     /** `origin` identifies the last etcd restore. A new value recreates all machines. */
     readonly restore: { readonly origin: string };
     /** Whether an earlier `pulumi up` finished creating the cluster. @default false */

@@ -41,7 +41,7 @@ export class Worker {
         private readonly parent: pulumi.Resource,
     ) {
         const { machine, context, admission } = args;
-        const seed = context.pki.encryptionSeed;
+        const seed = context.pki.workerSeed;
         this.identity = pulumi.output({ seed, node: nodeNameOf(machine), machine: machine.identity });
         this.token = this.identity.apply(bootstrapToken);
         this.prepared = new ProgramStep(

@@ -4,7 +4,7 @@ import { throughProxy } from "../machine/httpProxy";
 import { nodeNameOf } from "../machine/machine";
 import type { RemoteRun } from "../machine/runScript";
 import type { NodeArgs } from "../node/context";
-import { drain, membership, prepareWorker, settleWorker, storedJoin } from "../node/scripts";
+import { drain, membership, prepareWorker, settleScript, storedJoin } from "../node/scripts";
 import { needsServingCertificate } from "../node/serving";
 import { drainValues, membershipValues, podNetworkValues, prepareValues, settleValues } from "../node/steps";
 import { sysctlScripts } from "../node/sysctls";
@@ -30,7 +30,7 @@ export function sysctlRuns({ machine, context }: NodeArgs): RemoteRun[] {
 export function reconfigureRuns(args: NodeArgs): RemoteRun[] {
     return [
         { connection: args.context.admin.connection, script: drain, values: drainValues(args), limitSeconds: 3000 },
-        { ...onMachine(args), script: settleWorker, values: settleValues(args), limitSeconds: 3000 },
+        { ...onMachine(args), script: settleScript(args), values: settleValues(args), limitSeconds: 3000 },
     ];
 }
 

@@ -65,7 +65,7 @@ export function oneOf<const T extends string>(
 ): Reader<T> {
     return (value) => {
         const given = word(value).toLowerCase();
-        const found = words.find((each) => each === given);
+        const found = words.find((each) => each.toLowerCase() === given);
         if (found === undefined) {
             const reason = refused[given] ?? `is not known; use ${words.join(" or ")}`;
             throw new Error(`${show(value)} ${reason}`);

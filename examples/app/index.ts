@@ -10,7 +10,8 @@ const port = 8080;
 const nodePort = 30080;
 const labels = { app: "hello" };
 
-const provider = new kubernetes.Provider("cluster", { kubeconfig });
+// Without clusterIdentifier, a rotation of the cluster's CA would replace every resource of this provider.
+const provider = new kubernetes.Provider("cluster", { kubeconfig, clusterIdentifier: clusterStack });
 
 const page = new kubernetes.core.v1.ConfigMap(
     "hello",

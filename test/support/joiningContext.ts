@@ -24,7 +24,12 @@ export function contextOf({ settings, endpoint, caCertificate, mirror }: KnownCl
     };
     const noKey = pulumi.secret("a worker has no key of a CA");
     return joiningContext(configOf({ ...settings, mirror }), platform, {
-        ca: () => ({ certPem: pulumi.output(caCertificate), keyPem: noKey }),
+        ca: () => ({
+            certPem: pulumi.output(caCertificate),
+            bundlePem: pulumi.output(caCertificate),
+            keyPem: noKey,
+            version: 1,
+        }),
         caCertHash: pulumi.output(caCertHash(caCertificate)),
         controlPlaneFiles: pulumi.secret<Record<string, PkiFile>>({}),
     });

@@ -15,10 +15,12 @@ const tagBytes = 32;
  */
 export async function decryptSnapshot(
     { sealed, opened }: Record<"sealed" | "opened", string>,
-    key: string,
+    ...keys: readonly string[]
 ): Promise<void> {
     const end = (await stat(sealed)).size - tagBytes - 1;
-    if (end <= salt.end || !(await isAuthentic(sealed, end, key))) {
+    const matches = end <= salt.end ? [] : await Promise.all(keys.map((each) => isAuthentic(sealed, end, each)));
+    const key = keys[matches.indexOf(true)];
+    if (key === undefined) {
         throw new Error(
             "the snapshot was modified, or encrypted with another key; set etcdSnapshotsKey to the key that the stack had when the snapshot was taken",
         );

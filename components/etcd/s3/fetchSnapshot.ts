@@ -15,12 +15,14 @@ export interface FetchSnapshotArgs {
     readonly access: BucketAccess;
     /** The decryption key; undefined if the stack has none. */
     readonly key: string | undefined;
+    /** The keys from before rotations. @default none */
+    readonly olderKeys?: readonly string[];
     /** The local folder for snapshots. */
     readonly backups: string;
 }
 
 /** Downloads and decrypts a snapshot from S3, and writes its checksum file beside it. Returns the snapshot's path. */
-export async function fetchSnapshot({ url, access, key, backups }: FetchSnapshotArgs): Promise<string> {
+export async function fetchSnapshot({ url, access, key, olderKeys = [], backups }: FetchSnapshotArgs): Promise<string> {
     if (!encryptedSuffix.test(url)) {
         const newest = (await listSnapshots(url, access)).at(-1);
         const there =
@@ -43,7 +45,7 @@ export async function fetchSnapshot({ url, access, key, backups }: FetchSnapshot
     const [sealed, opened] = [join(partial, "sealed"), join(partial, "opened")];
     try {
         await download(url, access, sealed);
-        await decryptSnapshot({ sealed, opened }, key);
+        await decryptSnapshot({ sealed, opened }, key, ...olderKeys);
         const checksum = await pipeline(createReadStream(opened), createHash("sha256").setEncoding("hex"), text);
         await writeFile(`${file}.sha256`, `${checksum}  ${basename(file)}\n`);
         await rename(opened, file);

@@ -23,6 +23,7 @@ const claimMachine = new Script(
     "clear-machine.sh",
     "keepalived.sh",
 );
+const takeOverMachine = claimMachine.with("take-over.sh");
 const nameCheck = readScript("components/platforms/hosts/keeps-its-name.sh").trimEnd();
 
 /** A machine's SSH settings as Pulumi inputs, which may be unknown until the machine is created. */
@@ -42,6 +43,8 @@ export interface HostSpec extends HostInputs {
      * @default its host key
      */
     readonly claimedAs?: string | undefined;
+    /** Set for a machine of an adopted cluster. An observed machine is not claimed. */
+    readonly adoption?: ClusterConfig["adoption"];
 }
 
 export interface HostsPlatformArgs {
@@ -62,8 +65,8 @@ export interface HostsPlatformArgs {
     /** Whether the machines may have just been created, in which case a rejected SSH login is retried. */
     readonly mayBeBooting: boolean;
     readonly endpoint: pulumi.Input<Endpoint>;
-    /** The SSH private key for all machines. */
-    readonly loginKey: pulumi.Input<string>;
+    /** The SSH private key for all machines; undefined to use the SSH agent. */
+    readonly loginKey: pulumi.Input<string> | undefined;
     /** Whether the admin machine is the SSH jump host for the other machines. */
     readonly overAdmin: boolean;
     /** Identifies the last etcd restore; empty if there was none. */
@@ -77,7 +80,7 @@ export interface HostsPlatformArgs {
 /** The Pulumi inputs that the `KubeadmCluster` component passes instead of plain config values. */
 export interface ComponentHostInputs {
     readonly hosts: Readonly<Record<string, HostInputs>>;
-    readonly hostsKey: pulumi.Input<string>;
+    readonly hostsKey: pulumi.Input<string> | undefined;
     /** The `host:port` at which nodes reach the API server. */
     readonly endpoint: pulumi.Input<string>;
     readonly prefix: string;
@@ -88,7 +91,7 @@ export interface ComponentHostInputs {
 export function createHostsPlatform(
     config: ClusterConfig,
     controlPlaneEndpoint: string,
-    { generations, machines, restore, exists = false, isRestored = false }: MachineRecords,
+    { generations, machines, adopted = [], restore, exists = false, isRestored = false }: MachineRecords,
     data: pulumi.Resource,
     given?: ComponentHostInputs,
 ): HostsPlatform {
@@ -100,7 +103,8 @@ export function createHostsPlatform(
             throw new Error(`the configuration has no machine for ${name}`);
         }
         const claimedAs = machines?.[name]?.replace(/^\S+ /, "");
-        return { ...settings, name, role, pool, generation: generations[name] ?? 0, claimedAs };
+        const adoption = adopted.includes(name) ? (config.adoption ?? "manage") : undefined;
+        return { ...settings, name, role, pool, generation: generations[name] ?? 0, claimedAs, adoption };
     };
     const balancer = hosts[loadBalancer];
     const forOperator =
@@ -125,7 +129,7 @@ export function createHostsPlatform(
         isRunning: exists && !isRestored,
         mayBeBooting: given !== undefined,
         endpoint: pulumi.output({ forNodes: endpoint, forOperator }),
-        loginKey: given?.hostsKey ?? config.hostsKey ?? "",
+        loginKey: config.hostsAgent === true ? undefined : (given?.hostsKey ?? config.hostsKey),
         overAdmin: config.hostsBastion !== undefined,
         origin: restore.origin,
         data,
@@ -156,14 +160,15 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
     constructor(name: string, args: HostsPlatformArgs, opts?: pulumi.ComponentResourceOptions) {
         super("kubeadm:platforms:Hosts", name, {}, opts);
         const { origin, mayBeBooting, prefix = "" } = args;
-        this.loginKey = pulumi.secret(args.loginKey);
+        this.loginKey = pulumi.secret(args.loginKey ?? "");
+        const loginKey = args.loginKey === undefined ? undefined : this.loginKey;
         // A random id, stored on each machine, that distinguishes this cluster from others of the same name.
         const id = new random.RandomId(`${name}-id`, { byteLength: 8 }, { parent: this });
         const cluster = pulumi.interpolate`${args.clusterName} ${id.hex}`;
         const machine = (spec: HostSpec, over: Machine | undefined): Machine =>
             new HostMachine(
                 `${name}-${spec.name}`,
-                { spec, origin, loginKey: this.loginKey, cluster, over, prefix, mayBeBooting },
+                { spec, origin, loginKey, cluster, over, prefix, mayBeBooting },
                 { parent: this, dependsOn: args.data },
             ).machine;
 
@@ -172,7 +177,7 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
         const second = args.secondLoadBalancer === undefined ? [] : [machine(args.secondLoadBalancer, over)];
         this.loadBalancers = args.admin.role === "load-balancer" ? [this.admin, ...second] : [];
         this.machines = args.nodes.map((spec) => machine(spec, over));
-        const shares = this.shareAddress(args);
+        const shares = args.admin.adoption === "observe" ? [] : this.shareAddress(args);
         // Nodes normally wait for keepalived before they join. Skip that wait in a running cluster whose control planes
         // hold the virtual IP, where it would deadlock the replacement of a control plane.
         this.movingEndpoint = this.loadBalancers.length > 0 || !args.isRunning ? shares : [];
@@ -217,7 +222,7 @@ function ingressOf(
 interface HostMachineArgs {
     readonly spec: HostSpec;
     readonly origin: string;
-    readonly loginKey: pulumi.Output<string>;
+    readonly loginKey: pulumi.Output<string> | undefined;
     /** The cluster name and id, which are written to the machine to mark this cluster as its owner. */
     readonly cluster: pulumi.Output<string>;
     /** The SSH jump host; undefined if this computer connects directly. */
@@ -247,31 +252,34 @@ class HostMachine extends pulumi.ComponentResource {
         super("kubeadm:platforms:HostMachine", name, description, opts);
 
         const proxy = over === undefined ? {} : { proxy: over.connection };
-        const connection = { ...way, privateKey: loginKey, hostKey, ...proxy };
-        const resource = new LocalScript(
-            name,
-            {
-                script: overSshAfterBoot,
-                values: {
-                    NODE: node,
-                    MAY_BE_BOOTING: mayBeBooting,
-                    CLAIM: pulumi.all([cluster, identityText, address]).apply(([text, own, ip]) =>
-                        claimMachine.pack({
-                            NODE: node,
-                            CLUSTER: text,
-                            IDENTITY: own,
-                            ADDRESS: ip,
-                            ROLE: role,
-                            NAME_CHECK: nameCheck,
-                        }),
-                    ),
-                    ...loginValues(connection),
+        const connection = { ...way, ...(loginKey === undefined ? {} : { privateKey: loginKey }), hostKey, ...proxy };
+        const script = spec.adoption === undefined ? claimMachine : takeOverMachine;
+        const claim = (): LocalScript =>
+            new LocalScript(
+                name,
+                {
+                    script: overSshAfterBoot,
+                    values: {
+                        NODE: node,
+                        MAY_BE_BOOTING: mayBeBooting,
+                        CLAIM: pulumi.all([cluster, identityText, address]).apply(([text, own, ip]) =>
+                            script.pack({
+                                NODE: node,
+                                CLUSTER: text,
+                                IDENTITY: own,
+                                ADDRESS: ip,
+                                ROLE: role,
+                                NAME_CHECK: nameCheck,
+                            }),
+                        ),
+                        ...loginValues(connection),
+                    },
+                    triggers: Object.entries(identity).map(([part, value]) => pulumi.interpolate`${part} ${value}`),
+                    deletesWithLatest: true,
                 },
-                triggers: Object.entries(identity).map(([part, value]) => pulumi.interpolate`${part} ${value}`),
-                deletesWithLatest: true,
-            },
-            pulumi.mergeOptions({ parent: this }, { dependsOn: opts.dependsOn ?? [] }),
-        );
+                pulumi.mergeOptions({ parent: this }, { dependsOn: opts.dependsOn ?? [] }),
+            );
+        const resource = spec.adoption === "observe" ? undefined : claim();
         this.machine = {
             name: node,
             ...(prefix === "" ? {} : { prefix }),
@@ -282,8 +290,8 @@ class HostMachine extends pulumi.ComponentResource {
             address: pulumi.output(address),
             // Include `resource.id` only to create a Pulumi dependency. The machine's scripts then run after it is
             // reserved, and are deleted before it is wiped.
-            identity: pulumi.all([resource.id, identityText]).apply(([, text]) => text),
-            resource,
+            identity: pulumi.all([resource?.id, identityText]).apply(([, text]) => text),
+            resource: resource ?? this,
         };
         this.registerOutputs();
     }

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { change } from "../support/change";
+import { change, isSettled } from "../support/change";
 import { controlPlanesAre, machineOf } from "../support/nodes";
 import { policiesHold } from "../support/policies";
 import { cluster } from "../support/shared";
@@ -18,6 +18,8 @@ describe("another machine for a node", () => {
     });
 
     it("is not made again when the name is taken off", async () => {
-        await change(cluster, { replace: [] }, { machines: [] });
+        cluster.configure({ replace: [] });
+
+        await isSettled(cluster);
     });
 });

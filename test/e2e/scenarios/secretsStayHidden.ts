@@ -31,6 +31,8 @@ describe("every secret of the state", () => {
     });
 
     it("was never in the arguments of a process", () => {
+        commandLines.stop();
+
         assert.deepEqual(found([...commandLines.seen].join("\n"), needles), []);
     });
 

@@ -1,0 +1,91 @@
+import type { ClusterConfig } from "../../config/clusterConfig";
+import { type Effect, effectOn } from "../../config/effects";
+import { type ClusterFacts, knownNodes } from "./clusterFacts";
+import { keyVersionOf } from "./encryption";
+import { machineChanges } from "./replacements";
+
+/** The facts of an adopted cluster (ADR 36). They stay when the key is removed. */
+export function adoptionFacts(
+    wanted: ClusterConfig["adoption"],
+    before: ClusterFacts | undefined,
+    machines: ClusterFacts["machines"] = {},
+): Pick<ClusterFacts, "adoption" | "adopted" | "conversions"> {
+    const adoption = wanted ?? before?.adoption;
+    if (adoption === undefined) {
+        return {};
+    }
+    const adopted = before?.adopted?.filter((name) => machines[name] === before.machines?.[name]);
+    return {
+        adoption,
+        adopted: adopted ?? Object.keys(machines),
+        ...(adoption === "observe" ? { conversions: before?.conversions ?? {} } : {}),
+    };
+}
+
+/**
+ * Reasons to refuse the value of `adoption`. `hasClaims` says whether the Pulumi state has claimed a machine, if only in
+ * an interrupted update. Observing would delete that claim, and so reset the machine.
+ */
+export function adoptionProblems(
+    wanted: ClusterConfig["adoption"],
+    before: ClusterFacts | undefined,
+    after: ClusterFacts,
+    hasClaims: boolean,
+): string[] {
+    const isManaged = hasClaims || (before !== undefined && before.adoption !== "observe");
+    if (before?.adoption === undefined && wanted !== undefined && isManaged) {
+        return ["adoption: this stack has created its cluster, so there is nothing to adopt; remove the key"];
+    }
+    if (wanted === "observe" && isManaged) {
+        return [
+            "adoption: manage cannot become observe; set manage, or let the cluster go with npm stop -- --keep-cluster",
+        ];
+    }
+    if (before === undefined) {
+        return wanted === "manage"
+            ? ["adoption: this stack has no state of the cluster; select the stack that has it, or start with observe"]
+            : [];
+    }
+    if (before.adoption !== "observe") {
+        return [];
+    }
+    if (wanted === undefined) {
+        return ["adoption: the key is missing, but the cluster is not managed yet; set observe or manage"];
+    }
+    const changes = [
+        // A machine that is lost in the middle of the conversion must be replaceable.
+        ...(hasClaims ? [] : machineChanges(before, after)),
+        ...(keyVersionOf(before) === keyVersionOf(after) ? [] : ["a new encryptionKeyVersion"]),
+        ...(after.rotation === undefined ? [] : ["a rotation"]),
+    ];
+    return changes.map((change) => `adoption: ${change} must wait until an update with adoption: manage has completed`);
+}
+
+/** The effects of the update that starts to manage an observed cluster. */
+export function adoptionEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
+    if (before.adoption !== "observe" || after.adoption !== "manage") {
+        return [];
+    }
+    const { controlPlaneNodes, workerNodes, conversions = {} } = before;
+    const api = controlPlaneNodes.length > 1 ? "pause" : "outage";
+    const converted = (["drain", "restart"] as const).flatMap((conversion) => {
+        const among = (nodes: readonly string[]): string[] => nodes.filter((name) => conversions[name] === conversion);
+        const drains = conversion === "drain";
+        const text = `${drains ? "the node is drained, then " : ""}containerd and the kubelet are replaced and restart`;
+        const onControlPlane = `${text}, as do its static pods, one node at a time; CoreDNS and kube-proxy are updated`;
+        return [
+            ...effectOn(among(controlPlaneNodes), { text: onControlPlane, drains, api }, "adoption"),
+            ...effectOn(among(workerNodes), { text, drains }, "adoption"),
+        ];
+    });
+    const own = knownNodes(before).filter((name) => !(name in conversions));
+    const claimed = {
+        text: "this stack claims the machine, and resets it when it is removed or destroyed",
+        irreversible: true,
+    };
+    return [
+        ...converted,
+        ...effectOn(own, "a component restarts only if its settings differ from the configuration", "adoption"),
+        ...effectOn(knownNodes(before), claimed, "adoption"),
+    ];
+}

@@ -1,0 +1,74 @@
+import { X509Certificate } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import type { ClusterConfig } from "../../config/clusterConfig";
+import { authorities, publicKeyOf } from "../pki/certificates";
+import { fingerprint, type Fingerprints, givenKeys } from "../pki/fingerprints";
+import { defaultSource, finishedVersion, type KeyPlan, neverRotated, positionOf } from "../pki/versions";
+
+type KeyConfig = Pick<ClusterConfig, "pki" | "keyAlgorithm" | "rotation">;
+
+/** The keys in the Pulumi state. */
+export interface SavedKeys extends KeyPlan {
+    readonly fingerprints: Fingerprints;
+}
+
+/**
+ * Plans the keys of an update. `pki` and `keyAlgorithm` count only when a generation is created, so losing them from the
+ * configuration changes nothing. Without `rotation`, the cluster has the keys of its last finished rotation.
+ */
+export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved: KeyPlan): KeyPlan {
+    const { to: { count, ...from } = { ...neverRotated, count: 0 } } = saved.record ?? {};
+    const wanted = rotation ?? { version: finishedVersion(from), phase: "finish" };
+    const algorithm = keyAlgorithm ?? (saved.sources.get(wanted.version - 1) ?? defaultSource).algorithm;
+    const changed = {
+        encryptionKeys: [],
+        snapshotKeys: [],
+        ...saved.record,
+        from,
+        to: { ...wanted, count: count + 1 },
+    };
+    return {
+        sources: new Map([[wanted.version, { algorithm, given: pki }], ...saved.sources]),
+        record: positionOf(wanted) === positionOf(from) ? saved.record : changed,
+    };
+}
+
+/** Reasons to refuse `pki` and `keyAlgorithm`, which describe the newest generation of the plan. */
+export function keySourceRules(config: KeyConfig, saved: SavedKeys, { record }: KeyPlan, now: Date): string[] {
+    const { version } = record?.to ?? neverRotated;
+    const source = saved.sources.get(version);
+    if (source === undefined) {
+        return newKeyRules(config, saved, version, now);
+    }
+    const { pki = {}, keyAlgorithm = source.algorithm } = config;
+    const kept = new Map<string, unknown>(Object.entries(source.given));
+    const advice =
+        'remove it, or change it in the update that starts a rotation (docs/tasks/keys.md, "Rotate all keys")';
+    return [
+        ...Object.entries(pki)
+            .filter(([field, value]) => !isDeepStrictEqual(value, kept.get(field)))
+            .map(([field]) => `pki: ${field} differs from the one that the cluster has; ${advice}`),
+        ...(keyAlgorithm === source.algorithm
+            ? []
+            : [`keyAlgorithm: ${source.algorithm} cannot become ${keyAlgorithm}; ${advice}`]),
+    ];
+}
+
+function newKeyRules({ pki = {} }: KeyConfig, saved: SavedKeys, version: number, now: Date): string[] {
+    const used = Object.values(saved.fingerprints);
+    const isReused = Object.values(givenKeys(pki)).some(
+        (pem) => pem !== undefined && used.includes(fingerprint(publicKeyOf(pem))),
+    );
+    if (isReused || (version > 1 && pki.encryptionKeys !== undefined)) {
+        return [
+            "pki: it has keys that this rotation replaces; set only new ones, or remove pki to have them generated",
+        ];
+    }
+    return Object.values(authorities).flatMap(({ field }) => {
+        const given = pki[field];
+        const { validFrom = "", validTo = "" } = given === undefined ? {} : new X509Certificate(given.certPem);
+        return now < new Date(validFrom) || now > new Date(validTo)
+            ? [`pki: ${field} is valid only from ${validFrom} to ${validTo}; use a current certificate`]
+            : [];
+    });
+}

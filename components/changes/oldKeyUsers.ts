@@ -1,0 +1,39 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { Rotation } from "../../config/values/rotation";
+import { askMachine } from "../machine/askMachine";
+import { Script } from "../machine/script";
+import type { SavedState } from "./savedState";
+
+const readUsers = new Script("components/cluster/read-key-users.sh", "kubectl-once.sh");
+const mostNames = 30;
+
+/** Warnings about clients that the next phase of a rotation may break, and that the program does not manage. */
+export async function rotationWarnings(
+    { phase }: Rotation,
+    { admin: [admin], kubeconfig }: SavedState,
+    opts: pulumi.InvokeOptions,
+): Promise<string[]> {
+    if (phase === "trust") {
+        return [
+            "rotation: Pulumi's Kubernetes provider replaces all its resources when the CA in its kubeconfig changes; first set clusterIdentifier on every provider of this cluster (docs/tasks/keys.md)",
+        ];
+    }
+    const values = { NODE: "the cluster", KUBECONFIG_TEXT: kubeconfig };
+    return oldKeyUsers(phase, admin === undefined ? "" : await askMachine(admin, readUsers, values, opts));
+}
+
+/** Reads the output of read-key-users.sh. The CA bundle was last published by the previous phase. */
+export function oldKeyUsers(phase: "sign" | "finish", output: string): string[] {
+    const published = /^published (\S+)$/m.exec(output)?.[1];
+    if (published === undefined || !/^end$/m.test(output)) {
+        return ["rotation: could not list the pods and token Secrets that may depend on the old keys"];
+    }
+    const pattern = phase === "sign" ? /^pod (\S+) (\S+) .*kube-api-access-/gm : /^token (\S+) (\S+)/gm;
+    const names = [...output.matchAll(pattern)].flatMap(([, name = "", time = ""]) => (time < published ? [name] : []));
+    const more = names.length > mostNames ? ` and ${names.length - mostNames} more` : "";
+    const advice =
+        phase === "sign"
+            ? "these pods started before the new CA was published; first restart those that call the Kubernetes API"
+            : "the tokens in these Secrets were signed by the old key, and stop working; first recreate them";
+    return names.length === 0 ? [] : [`rotation: ${advice}: ${names.slice(0, mostNames).join(", ")}${more}`];
+}

@@ -1,0 +1,94 @@
+import { isDeepStrictEqual } from "node:util";
+import { type Effect, effectOn } from "../../config/effects";
+import type { Rotation } from "../../config/values/rotation";
+import { neverRotated, nextPhase, positionOf, type RotationRecord } from "../pki/versions";
+import type { ClusterFacts } from "./clusterFacts";
+import { keyVersionOf } from "./encryption";
+import { machineChanges } from "./replacements";
+
+/** Reasons to refuse a change of phase. `saved` is the record in the Pulumi state. */
+export function rotationRules(
+    before: ClusterFacts | undefined,
+    after: ClusterFacts,
+    saved: RotationRecord | undefined,
+): string[] {
+    const current = saved?.to ?? neverRotated;
+    const wanted = after.rotation ?? neverRotated;
+    if (wanted.phase !== "finish" && after.autoscalingPools.length > 0) {
+        return [
+            `rotation: the instances of ${after.autoscalingPools.join(", ")} cannot be given new keys; ` +
+                "move their pods to a pool with a fixed count, and remove the autoscaling pools until the rotation is finished",
+        ];
+    }
+    if (before?.rotation !== undefined && saved === undefined) {
+        return ["rotation: the Pulumi state lacks the record of earlier rotations; import the last complete state"];
+    }
+    if (positionOf(wanted) === positionOf(current)) {
+        return [];
+    }
+    if (before === undefined) {
+        return ["rotation: the cluster has not been created yet; remove the key"];
+    }
+    const isComplete = saved?.to.count === before.rotation?.count;
+    const allowed = allowedPhases(saved, isComplete);
+    if (!allowed.some((each) => positionOf(each) === positionOf(wanted))) {
+        return [
+            `rotation: ${asConfig(wanted)} cannot follow ${asConfig(current)}${isComplete ? "" : ", whose update did not complete"}; ` +
+                `use ${[current, ...allowed].map(asConfig).join(" or ")}`,
+        ];
+    }
+    const others = machineChanges(before, after);
+    const newKey = (saved?.encryptionKeys.length ?? 0) + 1;
+    const needsKey = current.phase === "sign" && wanted.phase === "finish" && newKey > 1;
+    return [
+        ...(others.length === 0
+            ? []
+            : [`rotation: a new phase cannot be combined with ${others.join(" and ")}; split this into two updates`]),
+        ...(needsKey && keyVersionOf(after) < newKey
+            ? [
+                  `rotation: the phase finish encrypts Secrets with a key of the new seed; set encryptionKeyVersion to ${newKey}`,
+              ]
+            : []),
+    ];
+}
+
+/** Machines may differ by one phase only. So an interrupted phase can be completed or reverted, but not passed. */
+function allowedPhases(saved: RotationRecord | undefined, isComplete: boolean): Rotation[] {
+    const current = saved?.to ?? neverRotated;
+    const { version, phase } = current;
+    if (saved !== undefined && !isComplete) {
+        return phase === "finish" && saved.from.phase === "sign" ? [] : [saved.from];
+    }
+    const previous: Rotation =
+        phase === "sign" ? { version, phase: "trust" } : { version: version - 1, phase: "finish" };
+    return phase === "finish" ? [nextPhase(current)] : [nextPhase(current), previous];
+}
+
+function asConfig({ version, phase }: Rotation): string {
+    return version === 1 ? "no rotation" : `{version: ${version}, phase: ${phase}}`;
+}
+
+/** The effects of a change of phase. */
+export function rotationEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
+    const [from, to] = [before.rotation ?? neverRotated, after.rotation ?? neverRotated];
+    if (isDeepStrictEqual(from, to)) {
+        return [];
+    }
+    const { controlPlaneNodes, etcdNodes, workerNodes } = after;
+    const isFinal = to.phase === "finish" && from.phase === "sign";
+    const consequences = {
+        trust: "the old keys sign and the new ones are trusted too; the built-in addons restart; all kubeconfigs change, and must be handed out again",
+        sign: "the new keys sign and the old ones are still trusted; all kubeconfigs change, and must be handed out again",
+        finish: isFinal
+            ? "certificates and tokens of the old keys are rejected; this stack can still restore older snapshots"
+            : "the new keys are deleted",
+    };
+    const api = controlPlaneNodes.length === 1 || etcdNodes.length === 1 ? "outage" : "pause";
+    const restart = { text: "its static pods and its kubelet restart, one node at a time", api } as const;
+    return [
+        ...effectOn(etcdNodes, "etcd restarts, one member at a time", "rotation"),
+        ...effectOn(controlPlaneNodes, restart, "rotation"),
+        ...effectOn(workerNodes, "the kubelet restarts, pods keep running", "rotation"),
+        ...effectOn(controlPlaneNodes, { text: consequences[to.phase], irreversible: isFinal }, "rotation"),
+    ];
+}

@@ -1,0 +1,16 @@
+#!/usr/bin/env bash
+# Takes the place of `kubeadm init` in an adopted cluster: records on each Node which machine runs it.
+# Without that, admit.sh would treat the Node as the leftover of a replaced machine.
+: "${NAMES[@]:?}" "${IDENTITIES[@]:?}"
+
+main() {
+  local index
+  one_at_a_time
+  wait_for_api
+  phase "annotating the adopted Nodes"
+  for index in "${!NAMES[@]}"; do
+    kubectl annotate --overwrite node "${NAMES[index]}" "pulumi-kubeadm/machine=${IDENTITIES[index]}" >/dev/null
+  done
+}
+
+main "$@" </dev/null

@@ -1,0 +1,80 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { resolveKnown } from "../../base/resolveOutputs";
+import { builtInAddons } from "../../config/addons";
+import type { AdminClient } from "../addons/releases/adminClient";
+import { ClusterApi } from "../addons/releases/clusterApi";
+import type { KubernetesObject } from "../addons/releases/objects";
+import { ownerKey } from "../addons/releases/release";
+import { releaseStep } from "../addons/releases/releaseAddon";
+import type { PhaseArgs } from "./clusterArgs";
+
+/** Declares the step that applies a rotation's phase inside the cluster, after all nodes (`members`) have it. */
+export function completeRotation(args: PhaseArgs, members: readonly pulumi.Resource[]): pulumi.CustomResource[] {
+    const { name, parent, config, context, now } = args;
+    const { rotation } = context.pki;
+    if (rotation === undefined) {
+        return [];
+    }
+    const run = async (client: AdminClient): Promise<string> => {
+        const data = await resolveKnown({
+            "client-ca-file": context.pki.ca("kubernetes").bundlePem,
+            "requestheader-client-ca-file": context.pki.ca("front-proxy").bundlePem,
+        });
+        await waitUntilPublished(client, data["client-ca-file"]);
+        // The API servers only ever add CAs to this ConfigMap, by which metrics-server and others authenticate clients.
+        const object = ["--namespace", "kube-system", "configmap", "extension-apiserver-authentication"];
+        await client.kubectl(["patch", ...object, "--patch", JSON.stringify({ data })]);
+        if (rotation.phase === "trust") {
+            await restartAddons(client, [...builtInAddons(config), config.cni], now);
+        }
+        return "";
+    };
+    const step = { subject: "rotation", context, revision: `${rotation.count}: ${rotation.phase}` };
+    return [releaseStep(`${name}-rotation`, step, run, { parent, dependsOn: [...members] })];
+}
+
+async function waitUntilPublished(client: AdminClient, bundle: string): Promise<void> {
+    const flags = ["--namespace", "kube-system", "--field-selector", "metadata.name=kube-root-ca.crt"];
+    for await (const { isLast } of client.attempts(300)) {
+        const [published] = await new ClusterApi(client).list("configmaps", ...flags);
+        if (published?.data?.["ca.crt"]?.trim() === bundle.trim()) {
+            return;
+        }
+        if (isLast) {
+            throw new Error("no controller manager has published the CAs in kube-root-ca.crt; see npm run status");
+        }
+    }
+}
+
+/** Clients built with client-go 1.35 or older read the CA only when they start. */
+async function restartAddons(client: AdminClient, addons: readonly string[], now: string): Promise<void> {
+    const all = await new ClusterApi(client).list(
+        "daemonsets,deployments",
+        "--all-namespaces",
+        "--show-managed-fields",
+    );
+    // Like `kubectl rollout restart`, but with one time for all, because node-dns must keep the pod template of CoreDNS.
+    const metadata = { annotations: { "kubectl.kubernetes.io/restartedAt": now } };
+    const patch = [
+        "--field-manager",
+        "kubectl-rollout",
+        "--patch",
+        JSON.stringify({ spec: { template: { metadata } } }),
+    ];
+    for (const { kind, metadata: own } of all.filter((workload) => isBuiltIn(workload, addons))) {
+        const object = ["--namespace", own.namespace ?? "", `${kind}/${own.name}`];
+        client.progress(`restarting ${own.name}`);
+        await client.kubectl(["patch", ...object, ...patch]);
+        await client.kubectl(["rollout", "status", ...object, "--timeout", "600s"]).catch(() => {
+            client.warn(`${own.name} is still restarting; wait for it before the phase sign`);
+        });
+    }
+}
+
+/** Whether kubeadm or this program installed a workload, other than from the user's `charts` and `manifests`. */
+export function isBuiltIn({ metadata }: KubernetesObject, addons: readonly string[]): boolean {
+    const release = metadata.annotations?.[ownerKey] ?? metadata.annotations?.["meta.helm.sh/release-name"];
+    return release === undefined
+        ? (metadata.managedFields ?? []).some(({ manager }) => ["kubeadm", "pulumi-kubeadm"].includes(manager))
+        : addons.includes(release);
+}

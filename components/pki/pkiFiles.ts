@@ -1,0 +1,62 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { authorities, type AuthorityName } from "./certificates";
+import type { CertificateAndKey, KeyPair } from "./generation";
+
+/** A file to write on a machine, with its mode in octal. */
+export interface PkiFile {
+    readonly content: string;
+    readonly mode: "0600" | "0644";
+}
+
+type Pair = pulumi.Unwrap<CertificateAndKey>;
+
+export interface PkiTexts {
+    readonly cas: Readonly<Record<AuthorityName, Pair & { readonly bundlePem: string }>>;
+    readonly serviceAccountKey: pulumi.Unwrap<KeyPair>;
+    readonly etcdClient: Pair | undefined;
+}
+
+const signerFile = "ca-signer.crt";
+
+/**
+ * The controller manager cannot sign with a file of two certificates. This is a patch and not a flag in the
+ * ClusterConfiguration, so that a joining control plane gets it together with the file.
+ */
+export const signerPatch: Readonly<Record<string, string>> = {
+    "kube-controller-manager~signer+json.json": JSON.stringify([
+        {
+            op: "add",
+            path: "/spec/containers/0/command/-",
+            value: `--cluster-signing-cert-file=/etc/kubernetes/pki/${signerFile}`,
+        },
+    ]),
+};
+
+/** The files that a control plane needs before kubeadm runs, by path below /etc/kubernetes/pki. */
+export function controlPlaneFiles({ cas, serviceAccountKey, etcdClient }: PkiTexts): Record<string, PkiFile> {
+    const ofCa = (name: AuthorityName): Record<string, PkiFile> =>
+        certificateFiles(authorities[name].file, { certPem: cas[name].bundlePem, keyPem: cas[name].keyPem });
+    const { certPem, bundlePem } = cas.kubernetes;
+    return {
+        ...ofCa("kubernetes"),
+        ...(certPem === bundlePem ? {} : { [signerFile]: { content: certPem, mode: "0644" } }),
+        ...ofCa("front-proxy"),
+        // The etcd CA's key gives access to all data in etcd. With external etcd it stays in the Pulumi state, and
+        // no control plane gets it.
+        ...(etcdClient === undefined
+            ? ofCa("etcd")
+            : {
+                  [`${authorities.etcd.file}.crt`]: { content: cas.etcd.bundlePem, mode: "0644" },
+                  ...certificateFiles("apiserver-etcd-client", etcdClient),
+              }),
+        "sa.pub": { content: serviceAccountKey.publicKeyPem, mode: "0644" },
+        "sa.key": { content: serviceAccountKey.privateKeyPem, mode: "0600" },
+    };
+}
+
+function certificateFiles(file: string, { certPem, keyPem }: Pair): Record<string, PkiFile> {
+    return {
+        [`${file}.crt`]: { content: certPem, mode: "0644" },
+        [`${file}.key`]: { content: keyPem, mode: "0600" },
+    };
+}

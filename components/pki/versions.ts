@@ -1,0 +1,69 @@
+/* A generation is one set of three CAs, service account key and seed. A cluster has two during a rotation (ADR 13). */
+import type { ClusterConfig } from "../../config/clusterConfig";
+import type { GivenPki } from "../../config/values/pki";
+import { phases, type Rotation } from "../../config/values/rotation";
+
+export type KeyAlgorithm = NonNullable<ClusterConfig["keyAlgorithm"]>;
+
+/** What the configuration said when a generation was created. Secret. */
+export interface GenerationSource {
+    readonly algorithm: KeyAlgorithm;
+    readonly given: GivenPki;
+}
+
+export const defaultSource: GenerationSource = { algorithm: "ECDSA-P256", given: {} };
+
+/** The state of a cluster that has its original keys. */
+export const neverRotated: Rotation = { version: 1, phase: "finish" };
+
+/** A phase, and the number of phase changes that led to it. */
+export interface CountedRotation extends Rotation {
+    readonly count: number;
+}
+
+/** Saved before a phase reaches any machine, so it also describes an interrupted update. Secret. */
+export interface RotationRecord {
+    readonly from: Rotation;
+    readonly to: CountedRotation;
+    /** All keys that have encrypted Secrets, and snapshots in S3. They outlive their seed, for older snapshots. */
+    readonly encryptionKeys: readonly string[];
+    readonly snapshotKeys: readonly string[];
+}
+
+/** The keys of a cluster, as they are saved in the state or planned for an update. */
+export interface KeyPlan {
+    readonly sources: ReadonlyMap<number, GenerationSource>;
+    /** Undefined if no rotation was ever started. */
+    readonly record?: RotationRecord | undefined;
+}
+
+/** Numbers the phases of all rotations consecutively. */
+export function positionOf({ version, phase }: Rotation): number {
+    return version * phases.length + phases.indexOf(phase);
+}
+
+export function nextPhase({ version, phase }: Rotation): Rotation {
+    return phase === "finish"
+        ? { version: version + 1, phase: "trust" }
+        : { version, phase: phase === "trust" ? "sign" : "finish" };
+}
+
+/** The generation that issues certificates and tokens. */
+export function signingVersion({ version, phase }: Rotation): number {
+    return phase === "trust" ? version - 1 : version;
+}
+
+/** The generation that the last finished rotation left. Its seed encrypts data, which cannot be reverted. */
+export function finishedVersion({ version, phase }: Rotation): number {
+    return phase === "finish" ? version : version - 1;
+}
+
+/** The trusted generations. The signing one is first, because kubeadm uses the first certificate of a file. */
+export function trustedVersions(rotation: Rotation): number[] {
+    return [...new Set([signingVersion(rotation), finishedVersion(rotation), rotation.version])];
+}
+
+/** The name of a resource, fingerprint or CA in a generation. */
+export function versioned(name: string, version: number): string {
+    return version === 1 ? name : `${name}-v${version}`;
+}

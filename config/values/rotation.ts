@@ -1,0 +1,25 @@
+import { mapWith, oneOf, readItem, type Reader, wholeNumber } from "./readers";
+
+export const phases = ["trust", "sign", "finish"] as const;
+
+/** A phase of the rotation from the keys of `version - 1` to those of `version`. */
+export interface Rotation {
+    readonly version: number;
+    readonly phase: (typeof phases)[number];
+}
+
+/** Parses the key `rotation`. */
+export const rotation: Reader<Rotation> = (value) => {
+    const { version, phase } = mapWith("the fields are", ["version", "phase"], value);
+    if (version === undefined || phase === undefined) {
+        const missing = version === undefined ? "version" : "phase";
+        throw new Error(`${missing} is missing; for example {version: 2, phase: trust}`);
+    }
+    const number = readItem("version", version, wholeNumber);
+    if (number < 2) {
+        throw new Error(
+            `version: ${number} is too low; a cluster starts with version 1, so its first rotation is to 2`,
+        );
+    }
+    return { version: number, phase: readItem("phase", phase, oneOf(phases)) };
+};
