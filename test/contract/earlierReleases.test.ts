@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { EventLog } from "../e2e/support/events";
-import { firstRelease, previousRelease, secondFormatRelease } from "../support/earlierRelease";
+import { firstRelease, previousRelease, secondFormatRelease, thirdFormatRelease } from "../support/earlierRelease";
 import { withStackOf } from "./support/earlierStack";
 import { up } from "./support/mistakes";
 import { requireEngine } from "./support/requireEngine";
@@ -9,12 +9,15 @@ const releases = [
     { commit: firstRelease, gains: "dev-pki-encryption-seed" },
     { commit: previousRelease, gains: "dev-state-record" },
     { commit: secondFormatRelease, gains: "worker-rollout" },
+    { commit: thirdFormatRelease, updates: "dev-state-record" },
 ];
 
 /** Resources of a worker that the pool's rollout has superseded. Deleting them runs nothing. */
 const superseded = /^worker-\d-(prepare|drain|settle|membership|token|kubelet(-key|-request)?)$/;
+/** Steps that are replaced in order to run again. */
+const rerun = ["dev-dns", "worker-rollout"];
 
-for (const { commit, gains } of releases) {
+for (const { commit, gains, updates = "worker-1-admit" } of releases) {
     describe(`a stack of commit ${commit}`, () => {
         it("keeps its machines, keys and nodes in one update, after which that commit refuses it", function () {
             requireEngine(this);
@@ -23,18 +26,18 @@ for (const { commit, gains } of releases) {
 
                 const steps = new EventLog(stack.up({})).steps();
 
-                assert.ok(steps.some(({ op, name }) => op === "create" && name === gains));
+                assert.ok(gains === undefined || steps.some(({ op, name }) => op === "create" && name === gains));
                 // A worker whose parent has another type gets a new `admit`, and deleting the old one evicts it.
                 assert.deepEqual(
                     steps
                         .filter(
                             ({ type, name }) =>
-                                !type.startsWith("kubeadm:") && !superseded.test(name) && name !== "dev-dns",
+                                !type.startsWith("kubeadm:") && !superseded.test(name) && !rerun.includes(name),
                         )
                         .filter(({ op, name }) => /delete|replace/.test(op) || name.startsWith("machines-")),
                     [],
                 );
-                assert.ok(steps.some(({ op, name }) => op === "update" && name === "worker-1-admit"));
+                assert.ok(steps.some(({ op, name }) => op === "update" && name === updates));
                 stack.program = earlier;
                 assert.match(
                     stack.withConfig({}, ...up).stdout,

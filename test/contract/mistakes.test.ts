@@ -123,9 +123,9 @@ const mistakes: readonly Mistake[] = [
     },
     {
         title: "a state from before a newer release",
-        given: simulate("record", '{"format":"4","serial":"3"}'),
+        given: simulate("record", '{"format":"5","serial":"3"}'),
         edit: flag,
-        refusal: /the cluster was updated with state format 4/,
+        refusal: /the cluster was updated with state format 5/,
     },
     {
         title: "a skipped minor after an upgrade with --target",

@@ -9,6 +9,8 @@ export const firstRelease = "1d98d4e";
 export const previousRelease = "c4a79cb";
 /** The last commit with format 2. */
 export const secondFormatRelease = "81a92c3";
+/** The last commit with format 3. */
+export const thirdFormatRelease = "e53b132";
 
 /** A new folder with the program of a commit. Leaves out the tests of the hook's suite in a copy without the history. */
 export function programOf(commit: string, hook: Mocha.Context): string {

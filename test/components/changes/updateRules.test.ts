@@ -18,7 +18,7 @@ const onAws = clusterOf(aws);
 describe("facts", () => {
     it("record the nodes and the immutable settings", () => {
         assert.deepEqual(clusterOf({ controlPlaneNodes: "1", workerNodes: "1" }), {
-            schema: 3,
+            schema: 4,
             platform: "local",
             clusterName: "dev",
             kubernetesVersion: "1.36.4",
@@ -363,7 +363,7 @@ describe("a change is refused when", () => {
         "use the version that made the last update, or a newer one";
 
     it("the facts have a newer format", () => {
-        assert.deepEqual(validateUpdate({ ...before, schema: 4 }, before), [unreadable]);
+        assert.deepEqual(validateUpdate({ ...before, schema: 5 }, before), [unreadable]);
     });
 
     it("the facts are malformed", () => {
@@ -407,7 +407,7 @@ describe("the facts read from a stack", () => {
         });
     });
 
-    for (const schema of [1, 2, 3]) {
+    for (const schema of [1, 2, 3, 4]) {
         it(`are read in state format ${schema}`, () => {
             assert.equal(parseFacts({ ...before, schema })?.schema, schema);
         });
@@ -415,7 +415,7 @@ describe("the facts read from a stack", () => {
 
     it("are undefined if no update has completed or the output is not readable", () => {
         assert.equal(parseFacts(undefined), undefined);
-        assert.equal(parseFacts({ ...before, schema: 4 }), undefined);
+        assert.equal(parseFacts({ ...before, schema: 5 }), undefined);
     });
 });
 

@@ -127,6 +127,8 @@ describe("the scripts of the program", () => {
             "http-proxy.sh",
             "etcd-snapshot.sh",
             "keeps-its-name.sh",
+            "convert-node.sh",
+            "rotate-keys.sh",
             ...scriptFiles().flat(),
         ]);
 

@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { execa } from "execa";
+import type { ClusterOutputs } from "../../../cli/stack/cluster";
 import { parseCluster } from "../../../cli/stack/parseCluster";
 import { setProgramEnvironment } from "../../../cli/stack/pulumi";
 import { loginArguments, strictOptions } from "../../../cli/stack/ssh";
@@ -55,7 +56,7 @@ describe("logins with an SSH agent", () => {
             machineAccess("worker-1", "worker", { ...way, bastion: "admin" }),
             machineAccess("admin", "bastion", way),
         ];
-        const cluster = parseCluster(outputsWithAccess(1, { loginKey: "", machines }));
+        const cluster = parseCluster(outputsWithAccess(1, { loginKey: "", machines }) as unknown as ClusterOutputs);
         writeFileSync(join(folder, "known_hosts"), cluster.knownHosts ?? "");
         const args = [...strictOptions(), ...cluster.machines.slice(0, 1).flatMap(loginArguments), "echo hello"];
 

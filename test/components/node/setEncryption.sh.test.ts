@@ -60,6 +60,20 @@ describe("set-encryption.sh", () => {
         assert.equal(node.read(FILE), before);
     });
 
+    for (const version of [1, 2]) {
+        it(`neither overwrites nor shows a different key of version ${version}`, () => {
+            run(2, 2);
+            const before = node.read(FILE).replace(`secret${version}`, "secret9");
+            node.write(FILE, before);
+
+            const { status, stdout, stderr } = run(2, 2);
+
+            assert.deepEqual([status, node.read(FILE)], [97, before]);
+            assert.match(stderr, new RegExp(`a different key of version ${version}`));
+            assert.doesNotMatch(stdout + stderr, /secret\d/);
+        });
+    }
+
     it("ends well only when a running API server has taken this very file", () => {
         node.write("/etc/kubernetes/pulumi-kubeadm/member");
         node.write("/etc/kubernetes/manifests/kube-apiserver.yaml", node.path(FILE));

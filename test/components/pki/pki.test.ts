@@ -1,8 +1,12 @@
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
+import { encryptionKeys, snapshotKey } from "../../../components/pki/encryptionKeys";
 import { Pki } from "../../../components/pki/pki";
+import { defaultSource } from "../../../components/pki/versions";
 import { caCertificate, caCertificateHash } from "../../support/caCertificate";
+import { mockPki } from "../../support/mockPki";
 import { type MockPulumi, mockPulumi, valueOf } from "../../support/mockPulumi";
+import { recordOf } from "../../support/rotations";
 import { tlsOutputs } from "../../support/tlsOutputs";
 
 describe("Pki", () => {
@@ -145,5 +149,53 @@ describe("Pki", () => {
         new Pki("pki", { etcd: "stacked", renewBeforeDays: 90 });
 
         assert.equal((await preview.resources()).length, 15);
+    });
+});
+
+describe("Pki in a rotation", () => {
+    for (const [from, to, trusted, finished] of [
+        ["1 finish", "2 trust", ["", "-v2"], ""],
+        ["2 trust", "2 sign", ["-v2", ""], ""],
+        ["2 sign", "2 finish", ["-v2"], "-v2"],
+        ["2 trust", "1 finish", [""], ""],
+    ] as const) {
+        it(`has the keys of ${to} after ${from}, and keeps those of older data`, async () => {
+            const record = { ...recordOf(from, to, ["old"]), snapshotKeys: ["older"] };
+            const [signing] = trusted;
+            const seed = `dev-pki-encryption-seed${finished}`;
+            const keys = ["old", encryptionKeys(seed, 2)[1]];
+
+            const { pki, engine } = await mockPki({ plan: { sources: new Map(), record }, encryptionKeyVersion: 2 });
+
+            const files = await valueOf(pki.controlPlaneFiles);
+            const admin = await engine.resource(`dev-pki-admin${signing}`);
+            const saved = await engine.resource("dev-pki-rotation");
+            assert.equal(files["ca.crt"]?.content, caCertificate.repeat(trusted.length));
+            assert.equal(
+                files["sa.pub"]?.content,
+                trusted.map((each) => `public dev-pki-service-account-key${each}`).join(""),
+            );
+            assert.equal(files["sa.key"]?.content, `private dev-pki-service-account-key${signing}`);
+            assert.equal(admin.inputs.caPrivateKeyPem, `private dev-pki-kubernetes-key${signing}`);
+            assert.equal(await valueOf(pki.workerSeed), `dev-pki-encryption-seed${signing}`);
+            assert.deepEqual(await valueOf(pki.encryptionKeys), keys);
+            assert.deepEqual(JSON.parse(String(saved.inputs.input)), {
+                ...record,
+                encryptionKeys: keys,
+                snapshotKeys: ["older", snapshotKey(seed)],
+            });
+            assert.ok(saved.isSecret("input"));
+        });
+    }
+
+    it("keeps the versions of given keys for Secrets", async () => {
+        const sources = new Map([[1, { ...defaultSource, given: { encryptionKeys: ["given"] } }]]);
+        const derived = encryptionKeys("dev-pki-encryption-seed", 2)[1];
+
+        for (const record of [undefined, recordOf("1 finish", "2 trust", ["given"])]) {
+            const { pki } = await mockPki({ plan: { sources, record }, encryptionKeyVersion: 2 });
+
+            assert.deepEqual(await valueOf(pki.encryptionKeys), ["given", derived]);
+        }
     });
 });

@@ -3,6 +3,7 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import { mock } from "node:test";
 import fc from "fast-check";
 import { bootstrapToken, issueKubeletCertificate } from "../../../components/pki/workerCredentials";
+import { intermediateCa } from "../../support/givenPki";
 import { newCa } from "../../support/newCa";
 
 const worker = { seed: "seed", node: "worker-1", machine: "container" };
@@ -45,6 +46,17 @@ describe("issueKubeletCertificate", () => {
         assert.ok(certificate.verify(issuer.publicKey));
         assert.ok(certificate.checkPrivateKey(createPrivateKey(keyPem)));
     });
+
+    for (const algorithm of ["RSA", "P-384", "P-521"]) {
+        it(`signs with a CA whose key is ${algorithm}`, async () => {
+            const given = algorithm === "RSA" ? intermediateCa() : newCa(algorithm);
+
+            const { certPem } = await issueKubeletCertificate(worker, "10.0.0.7", given);
+
+            const [certificate, issuer] = [new X509Certificate(certPem), new X509Certificate(given.certPem)];
+            assert.ok(certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey));
+        });
+    }
 
     it("allows only server authentication, for the node's name and address", async () => {
         const { certificate } = await issue();

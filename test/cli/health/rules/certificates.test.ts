@@ -52,9 +52,9 @@ describe("the health rule for certificates", () => {
         ["/etc/kubernetes/pki/apiserver-kubelet-client.crt", /^npm start renews certificates that expire within/],
         ["/etc/kubernetes/pki/etcd/healthcheck-client.crt", /^npm start renews certificates that expire within/],
         ["/etc/kubernetes/pki/public.crt", /^kubeadm does not manage this certificate; replace it yourself/],
-        ["/etc/kubernetes/pki/etcd/ca.crt", /^a CA has to be replaced/],
-        ["/etc/kubernetes/pki/front-proxy-ca.crt", /^a CA has to be replaced/],
-        ["/etc/haproxy/kubernetes-ca.crt", /^a CA has to be replaced/],
+        ["/etc/kubernetes/pki/etcd/ca.crt", /^rotate all keys/],
+        ["/etc/kubernetes/pki/front-proxy-ca.crt", /^rotate all keys/],
+        ["/etc/haproxy/kubernetes-ca.crt", /^rotate all keys/],
         ["/var/lib/kubelet/pki/kubelet-client-current.pem", /^the kubelet should renew this certificate automatically/],
         ["/etc/etcd/pki/server.crt", /^run npm start to renew this certificate/],
     ];

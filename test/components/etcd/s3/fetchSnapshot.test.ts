@@ -43,12 +43,19 @@ describe("a snapshot that is fetched from S3", () => {
         assert.equal(readFileSync(join(backups, ".gitignore"), "utf8"), "*\n");
     });
 
+    it("is decrypted with a key from before a rotation", async () => {
+        const file = await fetch({ key: "1".repeat(64), olderKeys: ["2".repeat(64), key, "3".repeat(64)] });
+
+        assert.deepEqual(readFileSync(file), snapshot());
+    });
+
     const changed = /^the snapshot was modified, or encrypted with another key; /;
     const refused: [string, Partial<FetchSnapshotArgs>, RegExp][] = [
         ["was changed", { url: urlOf(11) }, changed],
         ["was cut", { url: urlOf(12) }, changed],
         ["is empty", { url: urlOf(13) }, changed],
         ["has another key", { key: "1".repeat(64) }, changed],
+        ["has none of the older keys", { key: "1".repeat(64), olderKeys: ["2".repeat(64)] }, changed],
         ["has no key", { key: undefined }, /^this stack has no key to decrypt the snapshot; set etcdSnapshotsKey /],
         [
             "is not there",

@@ -6,7 +6,7 @@ import { haproxyCaFile } from "../../../../components/loadBalancer/haproxyConfig
 import { type FakeNode, fakeNode, type Run } from "../../../support/fakeNode";
 import { programScript } from "../../../support/programScripts";
 
-const claim = programScript("claim-machine");
+const claim = programScript("claim-machine", "take-over");
 const values = {
     NODE: "node-1",
     CLUSTER: "prod 1a2b",
