@@ -2,7 +2,7 @@ import type { ClusterConfig } from "../../config/clusterConfig";
 import { type Effect, effectOn } from "../../config/effects";
 import { type ClusterFacts, knownNodes } from "./clusterFacts";
 import { keyVersionOf } from "./encryption";
-import { machineChanges } from "./replacements";
+import { machineChanges, replacedNodes } from "./replacements";
 
 /** The facts of an adopted cluster (ADR 36). They stay when the key is removed. */
 export function adoptionFacts(
@@ -30,7 +30,7 @@ export function adoptionProblems(
     wanted: ClusterConfig["adoption"],
     before: ClusterFacts | undefined,
     after: ClusterFacts,
-    hasClaims: boolean,
+    { hasClaims, isInitialized }: Readonly<Record<"hasClaims" | "isInitialized", boolean>>,
 ): string[] {
     const isManaged = hasClaims || (before !== undefined && before.adoption !== "observe");
     if (before?.adoption === undefined && wanted !== undefined && isManaged) {
@@ -54,11 +54,14 @@ export function adoptionProblems(
     }
     const changes = [
         // A machine that is lost in the middle of the conversion must be replaceable.
-        ...(hasClaims ? [] : machineChanges(before, after)),
+        ...machineChanges(before, after, isInitialized ? replacedNodes(before, after) : []),
         ...(keyVersionOf(before) === keyVersionOf(after) ? [] : ["a new encryptionKeyVersion"]),
         ...(after.rotation === undefined ? [] : ["a rotation"]),
     ];
-    return changes.map((change) => `adoption: ${change} must wait until an update with adoption: manage has completed`);
+    return changes.map(
+        (change) =>
+            `adoption: ${change} must wait until an update with adoption: manage has completed; if the cluster itself has changed, run npm stop -- --keep-cluster and adopt it again`,
+    );
 }
 
 /** The effects of the update that starts to manage an observed cluster. */

@@ -17,7 +17,7 @@ import { carryOverFacts, type LastOutputs } from "./remembered";
 import { asksForRestore, neverRestored } from "./restores";
 import { rotationRules } from "./rotation";
 import { type Approval, approve, firstApproval } from "./safeguards";
-import { hasClaims, savedKeys, savedState } from "./savedState";
+import { hasClaims, isInitialized, savedKeys, savedState } from "./savedState";
 import { validateUpdate } from "./updateRules";
 import { verifyAdoption } from "./verifyAdoption";
 
@@ -93,7 +93,11 @@ async function validChange(
     };
     const stepsAtOnce = Number(process.env["PULUMI_NODEJS_PARALLEL"]) || Infinity;
     throwAll("this change", [...snapshot.problems, ...validateUpdate(last.facts, after, stepsAtOnce)]);
-    throwAll("this change", adoptionProblems(config.adoption, before, after, hasClaims(resources, prefix)));
+    const progress = {
+        hasClaims: hasClaims(resources, prefix),
+        isInitialized: isInitialized(resources, config.clusterName),
+    };
+    throwAll("this change", adoptionProblems(config.adoption, before, after, progress));
     throwAll("this change", rotationRules(before, after, saved.record));
     throwAll("this change", keySourceRules(config, saved, keyPlan, new Date()));
     return { before, after, isRestored, snapshot, keyPlan };

@@ -42,13 +42,14 @@ function changed(before: Readonly<Record<string, string>>, after: Readonly<Recor
 }
 
 /** Names the changes of an update that cannot be part of a rotation or an adoption. */
-export function machineChanges(before: Cluster, after: Cluster): string[] {
+export function machineChanges(before: Cluster, after: Cluster, ignored: readonly string[] = []): string[] {
     const names = (cluster: Cluster): string[] => [...namesOf(cluster), ...Object.keys(cluster.machines ?? {})];
     const only = (one: Cluster, other: Cluster): string[] => {
         const others = new Set(names(other));
         return names(one).filter((name) => !others.has(name));
     };
-    const machines = new Set([...only(before, after), ...only(after, before), ...replacedNodes(before, after)]);
+    const all = [...only(before, after), ...only(after, before), ...replacedNodes(before, after)];
+    const machines = new Set(all.filter((name) => !ignored.includes(name)));
     return [
         ...(before.kubernetesVersion === after.kubernetesVersion ? [] : ["an upgrade"]),
         ...(isRestored(before, after) ? ["a restore"] : []),

@@ -23,8 +23,9 @@ export function rotationRules(
     if (before?.rotation !== undefined && saved === undefined) {
         return ["rotation: the Pulumi state lacks the record of earlier rotations; import the last complete state"];
     }
+    const keys = saved?.encryptionKeys.length ?? 0;
     if (positionOf(wanted) === positionOf(current)) {
-        return [];
+        return newKeyRules(before?.rotation, after, keys);
     }
     if (before === undefined) {
         return ["rotation: the cluster has not been created yet; remove the key"];
@@ -38,18 +39,21 @@ export function rotationRules(
         ];
     }
     const others = machineChanges(before, after);
-    const newKey = (saved?.encryptionKeys.length ?? 0) + 1;
-    const needsKey = current.phase === "sign" && wanted.phase === "finish" && newKey > 1;
     return [
         ...(others.length === 0
             ? []
             : [`rotation: a new phase cannot be combined with ${others.join(" and ")}; split this into two updates`]),
-        ...(needsKey && keyVersionOf(after) < newKey
-            ? [
-                  `rotation: the phase finish encrypts Secrets with a key of the new seed; set encryptionKeyVersion to ${newKey}`,
-              ]
-            : []),
+        ...(keys === 0 ? [] : newKeyRules(current, after, keys + 1)),
     ];
+}
+
+/** Requires that `finish` moves the Secrets to a key of the new seed. */
+function newKeyRules(from: Rotation | undefined, after: ClusterFacts, newKey: number): string[] {
+    return from?.phase === "sign" && after.rotation?.phase === "finish" && keyVersionOf(after) < newKey
+        ? [
+              `rotation: the phase finish encrypts Secrets with a key of the new seed; set encryptionKeyVersion to ${newKey}`,
+          ]
+        : [];
 }
 
 /** Machines may differ by one phase only. So an interrupted phase can be completed or reverted, but not passed. */

@@ -2,7 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import { admin, loadBalancer } from "../../base/machinesInFront";
 import { throwAll } from "../../base/problems";
 import type { Connection } from "../machine/machine";
-import { type Fingerprints, lostKeysProblem } from "../pki/fingerprints";
+import { type Fingerprints, lostKeysProblem, trustedKeyNames } from "../pki/fingerprints";
+import { neverRotated } from "../pki/versions";
 import { configuredConnection } from "../platforms/hosts/identity";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { advise } from "./announce";
@@ -54,7 +55,9 @@ export const firstApproval: Approval = { serial: 1, keys: {}, confirmed: [] };
 export async function approve(update: Update, opts: pulumi.InvokeOptions): Promise<Approval> {
     const { config, before, after, state } = update;
     const confirmations = splitConfirmations(config.confirmDeletion, before.confirmed ?? []);
-    const allKeys = Object.entries({ ...state.keys, ...before.keys });
+    // An interrupted update may already have deleted the keys that a rotation retires.
+    const trusted = trustedKeyNames(after.rotation ?? neverRotated);
+    const allKeys = Object.entries({ ...state.keys, ...before.keys }).filter(([name]) => trusted.includes(name));
     const keys = Object.fromEntries(allKeys.filter(([name]) => !confirmations.valid.includes(name)));
     const lost = Object.keys(keys).filter((name) => state.keys[name] !== keys[name]);
     throwAll("this change", lost.length === 0 ? [] : [lostKeysProblem(lost)]);

@@ -38,9 +38,13 @@ export interface SavedState extends Revision {
 export function savedState(resources: Resources, facts: ClusterFacts, prefix: string): SavedState {
     const { clusterName, controlPlaneEndpoint, controlPlaneNodes, restore } = facts;
     const { byName, output, text } = reader(resources, clusterName);
-    const { sources, fingerprints } = savedKeys(resources, clusterName);
-    const { rotation = neverRotated } = facts;
-    const steps = versioned("pki-steps", signingVersion(rotation));
+    const { sources, fingerprints, record } = savedKeys(resources, clusterName);
+    // The completed phase counts, unless an interrupted update has already deleted its resource.
+    const existing = (name: string, versionOf: typeof signingVersion): string =>
+        [facts.rotation, record?.to]
+            .map((rotation = neverRotated) => versioned(name, versionOf(rotation)))
+            .find((each) => byName.has(`${clusterName}-${each}`)) ?? name;
+    const steps = existing("pki-steps", signingVersion);
     const cas = [...sources].map(
         ([version, { given }]) => given.ca?.certPem ?? text(versioned("pki-kubernetes", version), "certPem"),
     );
@@ -53,7 +57,7 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
         ...(revision ?? { serial: 0, digest: "" }),
         stackId: text("state-id", "hex"),
         keys: fingerprints,
-        encryptionSeed: text(versioned("pki-encryption-seed", finishedVersion(rotation)), "result"),
+        encryptionSeed: text(existing("pki-encryption-seed", finishedVersion), "result"),
         kubeconfig: kubeconfig({
             clusterName,
             server: `https://${controlPlaneEndpoint}`,
@@ -96,6 +100,11 @@ export function hasClaims(resources: Resources, prefix: string): boolean {
     return Object.keys(resources).some((urn) =>
         urn.includes(`kubeadm:platforms:HostMachine$command:local:Command::${prefix}machines-`),
     );
+}
+
+/** Whether the step `init` has run, which in an adopted cluster annotates the Nodes. */
+export function isInitialized(resources: Resources, clusterName: string): boolean {
+    return reader(resources, clusterName).byName.has(`${clusterName}-init`);
 }
 
 function reader(resources: Resources, clusterName: string) {

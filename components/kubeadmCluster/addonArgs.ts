@@ -15,12 +15,13 @@ const placeholders: readonly (readonly [RegExp, unknown])[] = [
     [/^manifests\.\d+\.yaml$/, placeholderManifest],
     [/^(charts\.\d+\.values|traefik\.flags)$/, { unknown: placeholder }],
     [/^(charts\.\d+\.values\.|addonSecrets\.|traefik\.(flags\.|address$))/, placeholder],
+    [/^kubeconfigs\.[^.]+\.(role|namespaces\.\d+)$/, "known-during-the-update"],
     [/^loadBalancerAddresses\.\d+$/, (path: string) => `0.1.0.${path.replace(/\D+/, "")}`],
 ];
 
 /**
  * The addon arguments with placeholders for values that are unknown during a preview. Omitting such an argument, as for
- * other keys, would make the preview announce the removal of its addons.
+ * other keys, would make the preview announce the removal of its addons. The same holds for kubeconfigs and phases.
  */
 export function knownAddonArgs(subject: string, args: Readonly<Record<string, unknown>>): Record<string, unknown> {
     const problems: string[] = [];
@@ -41,7 +42,9 @@ export function knownAddonArgs(subject: string, args: Readonly<Record<string, un
             ? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, fill(item, `${path}.${key}`)]))
             : value;
     };
-    const pending = [...addonKeys, "addonSecrets"].filter((key) => pulumi.containsUnknowns(args[key]));
+    const pending = [...addonKeys, "addonSecrets", "kubeconfigs", "rotation", "adoption"].filter((key) =>
+        pulumi.containsUnknowns(args[key]),
+    );
     const filled = Object.fromEntries(pending.map((key) => [key, fill(args[key], key)]));
     throwAll(subject, problems);
     return filled;

@@ -3,10 +3,12 @@ import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
 import { throwAll } from "../../base/problems";
 import type { GivenPki } from "../../config/values/pki";
+import type { Rotation } from "../../config/values/rotation";
+import { trustedVersions, versioned } from "./versions";
 
 /**
- * The CA keys and other secrets that only a rotation replaces. Each entry maps a Pulumi resource's name suffix to the property
- * that is hashed to detect a change.
+ * The CA keys and other secrets that only a rotation replaces. Each entry maps a Pulumi resource's name suffix
+ * to the property that is hashed to detect a change.
  */
 export const permanentKeys = {
     "kubernetes-key": "publicKeyPem",
@@ -15,6 +17,13 @@ export const permanentKeys = {
     "service-account-key": "publicKeyPem",
     "encryption-seed": "result",
 } as const;
+
+/** The names of the keys that a cluster needs in this phase. */
+export function trustedKeyNames(rotation: Rotation): string[] {
+    return trustedVersions(rotation).flatMap((version) =>
+        Object.keys(permanentKeys).map((key) => versioned(key, version)),
+    );
+}
 
 /** The private keys that the user gave, by their names in `permanentKeys`. */
 export function givenKeys(pki: GivenPki): Readonly<Record<string, string | undefined>> {

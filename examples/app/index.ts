@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { apps, kubeconfig, workerAddresses } from "./cluster";
+import { apiServer, apps, kubeconfig, workerAddresses } from "./cluster";
 
 export { apiServer, kubeconfig, workers } from "./cluster";
 
@@ -11,7 +11,7 @@ const nodePort = 30080;
 const labels = { app: "hello" };
 
 // Without clusterIdentifier, a rotation of the cluster's CA would replace every resource of this provider.
-const provider = new kubernetes.Provider("cluster", { kubeconfig, clusterIdentifier: clusterStack });
+const provider = new kubernetes.Provider("cluster", { kubeconfig, clusterIdentifier: apiServer });
 
 const page = new kubernetes.core.v1.ConfigMap(
     "hello",

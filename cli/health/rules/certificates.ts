@@ -53,10 +53,7 @@ const renewals: readonly (readonly [RegExp, string])[] = [
         /\/kubelet-[a-z]+-current\.pem$/,
         "the kubelet should renew this certificate automatically; see journalctl -u kubelet for the cause",
     ],
-    [
-        /\/(?:[a-z-]*-)?ca\.crt$/,
-        "a CA has to be replaced manually in the whole cluster; plan for this before it expires",
-    ],
+    [/\/(?:[a-z-]*-)?ca(?:-signer)?\.crt$/, "rotate all keys before the CA expires (docs/tasks/keys.md)"],
     [
         /^\/etc\/kubernetes\/(?:pki\/(?:kubelet|apiserver|apiserver-[a-z]+-client|front-proxy-client|etcd\/[a-z-]+)\.crt|[a-z-]+\.conf)$/,
         "npm start renews certificates that expire within renewCertificatesBefore days",

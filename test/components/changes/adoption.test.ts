@@ -50,21 +50,28 @@ describe("adoptionProblems", () => {
     ] as const) {
         ([undefined, "observe", "manage"] as const).forEach((wanted, index) => {
             it(`${problems[index] ? "refuses" : "accepts"} ${wanted ?? "no key"} for ${title}`, () => {
-                assertProblem(adoptionProblems(wanted, before, created, hasClaims), problems[index]);
+                assertProblem(
+                    adoptionProblems(wanted, before, created, { hasClaims, isInitialized: false }),
+                    problems[index],
+                );
             });
         });
     }
 
     const changes: [string, Partial<ClusterFacts>, boolean, RegExp?][] = [
-        ["an upgrade", { kubernetesVersion: "1.99.0" }, false, /an upgrade must wait/],
+        ["an upgrade", { kubernetesVersion: "1.99.0" }, true, /an upgrade must wait/],
+        ["a restore", { restore: { from: "a.db", count: 1, origin: "1: a.db" } }, true, /a restore must wait/],
         ["a replacement", { generations: { "worker-1": 1 } }, false, /\(worker-1\) must wait/],
         ["a replacement", { generations: { "worker-1": 1 } }, true],
         ["a new key for Secrets", factsOf({ ...adoptable, encryptionKeyVersion: 1 }), true, /encryptionKeyVersion/],
         ["a rotation", { rotation: recordOf("1 finish", "2 trust").to }, true, /a rotation must wait/],
     ];
-    for (const [title, change, hasClaims, problem] of changes) {
-        it(`${problem ? "refuses" : "accepts"} ${title} ${hasClaims ? "during" : "before"} the conversion`, () => {
-            assertProblem(adoptionProblems("manage", observed, { ...managed, ...change }, hasClaims), problem);
+    for (const [title, change, isInitialized, problem] of changes) {
+        it(`${problem ? "refuses" : "accepts"} ${title} ${isInitialized ? "during" : "before"} the conversion`, () => {
+            assertProblem(
+                adoptionProblems("manage", observed, { ...managed, ...change }, { hasClaims: true, isInitialized }),
+                problem,
+            );
         });
     }
 });

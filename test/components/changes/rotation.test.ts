@@ -45,6 +45,11 @@ describe("rotationRules", () => {
             [at("2 trust", 4), { ...sign, generations: { "worker-1": 1 } }, encrypted],
         ],
         ["finish with the old key for Secrets", [sign, withKey(1), encrypted], /set encryptionKeyVersion to 2/],
+        [
+            "an interrupted finish without its new key",
+            [sign, withKey(1), { ...recordOf("2 sign", "2 finish"), encryptionKeys: ["one", "two"] }],
+            /set encryptionKeyVersion to 2/,
+        ],
         ["finish with a new key for Secrets", [sign, withKey(2), encrypted]],
     ];
     for (const [title, args, problem] of cases) {

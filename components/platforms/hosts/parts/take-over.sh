@@ -15,6 +15,8 @@ take_over() {
   if [[ -s /etc/kubernetes/kubelet.conf ]]; then
     clear_annotation "$(cat "$state/node-name" 2>/dev/null || echo "$NODE")"
   fi
+  # Without any record, the claim would look like the leftover of an interrupted update.
+  install -D --mode 0644 /dev/null "$records/adopted"
   # A reset removes the CNI files that are newer than the claim, so the claim keeps its date.
   [[ -z $owner ]] || since=$(stat --format @%Y "$machine_of")
   put_file "$machine_of.adopted" 0644 "$CLUSTER"$'\n'"$IDENTITY"$'\n'"$NODE"
