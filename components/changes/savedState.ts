@@ -42,7 +42,7 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     // The completed phase counts, unless an interrupted update has already deleted its resource.
     const existing = (name: string, versionOf: typeof signingVersion): string =>
         [facts.rotation, record?.to]
-            .map((rotation = neverRotated) => versioned(name, versionOf(rotation)))
+            .map((rotation) => versioned(name, versionOf(rotation ?? neverRotated)))
             .find((each) => byName.has(`${clusterName}-${each}`)) ?? name;
     const steps = existing("pki-steps", signingVersion);
     const cas = [...sources].map(
