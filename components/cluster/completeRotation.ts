@@ -10,7 +10,7 @@ import type { PhaseArgs } from "./clusterArgs";
 
 /** Declares the step that applies a rotation's phase inside the cluster, after all nodes (`members`) have it. */
 export function completeRotation(args: PhaseArgs, members: readonly pulumi.Resource[]): pulumi.CustomResource[] {
-    const { name, parent, config, context, now } = args;
+    const { name, parent, config, context, now, snapshot } = args;
     const { rotation } = context.pki;
     if (rotation === undefined) {
         return [];
@@ -24,7 +24,8 @@ export function completeRotation(args: PhaseArgs, members: readonly pulumi.Resou
         // The API servers only ever add CAs to this ConfigMap, by which metrics-server and others authenticate clients.
         const object = ["--namespace", "kube-system", "configmap", "extension-apiserver-authentication"];
         await client.kubectl(["patch", ...object, "--patch", JSON.stringify({ data })]);
-        if (rotation.phase === "trust") {
+        // After a restore, pods may have started with the CA that the snapshot had in kube-root-ca.crt.
+        if (rotation.phase === "trust" || snapshot.checksum !== "") {
             await restartAddons(client, [...builtInAddons(config), config.cni], now);
         }
         return "";
@@ -61,12 +62,15 @@ async function restartAddons(client: AdminClient, addons: readonly string[], now
         "--patch",
         JSON.stringify({ spec: { template: { metadata } } }),
     ];
-    for (const { kind, metadata: own } of all.filter((workload) => isBuiltIn(workload, addons))) {
+    // kube-proxy goes first, because the others reach the API server through it.
+    const rank = (workload: KubernetesObject): number => (workload.metadata.name === "kube-proxy" ? 0 : 1);
+    const workloads = all.filter((each) => isBuiltIn(each, addons)).sort((one, other) => rank(one) - rank(other));
+    for (const { kind, metadata: own } of workloads) {
         const object = ["--namespace", own.namespace ?? "", `${kind}/${own.name}`];
         client.progress(`restarting ${own.name}`);
         await client.kubectl(["patch", ...object, ...patch]);
         await client.kubectl(["rollout", "status", ...object, "--timeout", "600s"]).catch(() => {
-            client.warn(`${own.name} is still restarting; wait for it before the phase sign`);
+            client.warn(`${own.name} is still restarting; wait for it before the next update`);
         });
     }
 }

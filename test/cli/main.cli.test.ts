@@ -4,9 +4,8 @@ import { join } from "node:path";
 import type { ScriptFolder } from "../support/scriptFolder";
 import { equippedFolder } from "../support/userBackend";
 
-const commands = "up destroy review status repair backup reboot cis conformance mirror import kubectl pulumi".split(
-    " ",
-);
+const commands =
+    "up destroy review status repair backup reboot cis conformance mirror import adopt kubectl pulumi".split(" ");
 
 describe("pulumi-kubeadm", () => {
     let folder: ScriptFolder;

@@ -86,6 +86,11 @@ describe("a rotation of all keys", function () {
 
         assert.equal((await cluster.readyNodes()).length, 6);
         await waitFor("metrics of the new worker", 120, () => cluster.kubectl(["top", "node", "worker-3"]));
+        const named = await cluster
+            .cli(["pulumi", "stack", "output", "kubeconfigs", "--json", "--show-secrets"])
+            .succeeds();
+        const { server, ...reader } = accessOf((JSON.parse(named) as { reader: string }).reader);
+        assert.match(await visit(`${server}/api/v1/namespaces/default/pods`, reader), /PodList/);
         assert.deepEqual(wrong(await statusOf(cluster)), []);
         await cluster.pulumi("preview", "--expect-no-changes").succeeds();
     });
