@@ -1,26 +1,24 @@
 #!/usr/bin/env bash
 # Prepares this computer as `npm start` does, then runs the named day-two scenarios (files in
 # test/e2e/scenarios/dayTwo). The default, `lifeCycle`, fits into a CI run on a slow machine. --all runs every scenario
-# except `cilium` and `nextMinor`. The scenario `repair` needs promtool on PATH.
+# that has not passed on this tree; see docs/releasing.md.
 #   E2E_KILLS   the number of points at which Pulumi is killed, each in a separate update: 2 by default, at most 10, or
 #               a range such as 4-10. An upgrade is killed at all ten points in one update.
 #   E2E_YEARS   how many times the scenario `years` repeats its changes.
 #   E2E_KEEP=1  `adoptOwn` and `adoptKubeadm` keep their machines and stack, so that mocha's --grep can resume them.
 #   E2E_KVM=1   virtual machines use KVM instead of emulation.
-#   E2E_CILIUM  for the scenario `cilium`: a folder that `npm run mirror` has filled with Helm and the chart.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/runners.sh
 source "$(dirname "${BASH_SOURCE[0]}")/runners.sh"
 
 readonly folder=test/e2e/scenarios/dayTwo
-readonly all=(lifeCycle mistakes replaceMore workerPools endedToken hosts slowBoot hostsEtcd hostsVirtualAddress adoptOwn adoptKubeadm rotation ownCa reconfigure ownSettings review renewal hardening reboot withoutNodes status repair scale fiveControlPlanes firstFormat migration registryCa closedNetwork killedEngine lostMachine deadMachine workload twoLoadBalancers withoutRoutes restore upgrade externalEtcd scaleEtcd lostMembers restoreEtcd s3 userData testAws ownNetwork app serving charts componentAddons ownProgram newProject cloudInit virtualMachine online years)
 
 main() {
   local argument scenarios=() versions
   for argument in "$@"; do
     case $argument in
     --online | --offline) ;;
-    --all) scenarios=("${all[@]}") ;;
+    --all) exec node --import tsx scripts/scenarios/main.ts "$@" ;;
     *) scenarios+=("$argument") ;;
     esac
   done

@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import { RunError } from "@pulumi/pulumi";
 import { messageOf } from "../../config/values/readers";
+import { pendingScenarios, readResults } from "../scenarios/record";
+import { readScenarios } from "../scenarios/scenarios";
 import { run } from "./run";
 
 /** The commit to be released, and the state of its repository. */
@@ -25,6 +27,8 @@ export interface Candidate {
     readonly tracked: readonly string[];
     /** Files and folders that package.json names: `main`, `types` and `files`. */
     readonly promised: readonly string[];
+    /** The scenarios that have not passed on this tree. */
+    readonly untested: readonly string[];
 }
 
 interface Manifest {
@@ -55,6 +59,7 @@ export function readCandidate(): Candidate {
         remote: remote(),
         tracked: git("ls-files"),
         promised: [main, types, ...files],
+        untested: pendingScenarios(readScenarios(), readResults()).map(({ name }) => name),
     };
 }
 

@@ -16,6 +16,10 @@ export function releaseProblems(candidate: Candidate, packed: readonly string[])
             (paths) => `working tree: not committed: ${paths}; commit or discard the changes`,
         ),
         ...contentProblems(candidate, packed),
+        ...problemFor(
+            candidate.untested,
+            (names) => `scenarios: not passed on this tree: ${names}; run npm run test:day2 -- --all`,
+        ),
     ];
 }
 

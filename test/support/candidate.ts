@@ -16,6 +16,7 @@ export function candidate(given: Partial<Candidate> = {}): Candidate {
         earlierTags: [],
         remote: { name: "origin", url: "https://git.example.com/cluster.git" },
         tracked: ["LICENSE", "README.md", "base/names.ts", "base/ports.ts", "config.ts", "docs/aws.md"],
+        untested: [],
         promised: ["base", "config.ts"],
         ...given,
     };

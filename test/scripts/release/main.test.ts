@@ -51,6 +51,15 @@ describe("npm run release", () => {
         assert.match(stderr, /^release 1.2.0 has 2 problems:\n {2}tag: .*\n {2}working tree: not committed: LICENSE;/);
     });
 
+    it("refuses while a scenario has not passed", () => {
+        folder.write("test/e2e/scenarios/dayTwo/upgrade.ts", "");
+
+        const { status, stderr } = release();
+
+        assert.equal(status, 1);
+        assert.match(stderr, /scenarios: not passed on this tree: upgrade;/);
+    });
+
     it("writes nothing for a package that loads only in the checkout", () => {
         folder.write("a.js", 'require("./plugin/package.json");');
 

@@ -1,16 +1,11 @@
 import assert from "node:assert/strict";
 import { createServer, type Server } from "node:https";
-import { localCluster } from "../../support/clusters";
+import { cluster } from "../../support/oneNodeCluster";
 import { run, waitFor } from "../../support/command";
 
 /** This computer, in the network of the machines. */
-const address = "172.31.217.1";
+const address = "172.31.215.1";
 const registry = `${address}:5443`;
-const cluster = localCluster("e2e-ca", 217, {
-    controlPlaneNodes: 1,
-    workerNodes: 0,
-    registryMirrors: { "mirrored.invalid": [`https://${registry}`] },
-});
 
 describe("a registry with a CA of its own", () => {
     const asked = new Set<string | undefined>();
@@ -27,9 +22,8 @@ describe("a registry with a CA of its own", () => {
         }).listen(5443, address);
     });
 
-    after(async () => {
+    after(() => {
         server?.close().closeAllConnections();
-        await cluster.stop();
     });
 
     it("is refused at first", async () => {

@@ -1,19 +1,15 @@
 import assert from "node:assert/strict";
 import { isSettled } from "../../support/change";
-import { localCluster } from "../../support/clusters";
+import { cluster } from "../../support/etcdCluster";
 import { allMembersVote } from "../../support/externalEtcd";
 import { killedAt } from "../../support/interrupted";
 import { dataOf, lose, loseQuorum, restore, write } from "../../support/restores";
 
-const cluster = localCluster("e2e-etcd-backup", 248, {
-    etcd: "external",
-    etcdNodes: 3,
-    controlPlaneNodes: 1,
-    workerNodes: 1,
-});
-
 describe("external etcd that is lost", () => {
-    before(() => cluster.isStarted());
+    before(async () => {
+        cluster.configure({ workerNodes: 1, replace: [] });
+        await cluster.start().succeeds();
+    });
 
     it("is as its snapshot on new machines, with all of the cluster's machines lost", async () => {
         // What this client knows of the CA and of itself is from before the loss.

@@ -3,16 +3,13 @@ import { join } from "node:path";
 import { ApiClient } from "../../support/apiClient";
 import { isSettled, underTraffic } from "../../support/change";
 import type { Settings } from "../../support/cluster";
-import { localCluster } from "../../support/clusters";
+import { cluster } from "../../support/oneNodeCluster";
 import { run } from "../../support/command";
 import { holderOfAddress } from "../../support/loadBalancers";
 import { isHealthyWith } from "../../support/status";
 
-const cluster = localCluster("e2e-pair", 215, { controlPlaneNodes: 1, workerNodes: 0 });
-
 describe("two local load balancers", () => {
     before(() => cluster.isStarted());
-    after(() => cluster.stop());
 
     it("take over from a single one by an edit, while the API answers the nodes", async () => {
         await updated({ localLoadBalancers: 2 });

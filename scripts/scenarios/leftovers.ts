@@ -1,0 +1,27 @@
+import { existsSync, readdirSync, rmSync } from "node:fs";
+import { execa } from "execa";
+import { ensureDocker } from "../../cli/setup/docker";
+
+/** The stacks of scenarios are named `e2e-*`. Their machines are on these Docker networks. */
+const testNetwork = /^(pulumi-kubeadm-e2e-|(existing|closed|downloads)-.*e2e|own-program$)/;
+
+/** Removes the test clusters of an interrupted run. They may be broken or protected, so this bypasses Pulumi. */
+export async function removeLeftovers(): Promise<void> {
+    await ensureDocker();
+    const networks = await docker("network", "ls", "--format", "{{.Name}}");
+    for (const network of networks.filter((name) => testNetwork.test(name))) {
+        console.error(`removing ${network}, which an earlier scenario left`);
+        for (const container of await docker("ps", "--all", "--quiet", "--filter", `network=${network}`)) {
+            await docker("rm", "--force", "--volumes", container);
+        }
+        await docker("network", "rm", network);
+    }
+    for (const stack of existsSync(".state") ? readdirSync(".state").filter((name) => name.startsWith("e2e-")) : []) {
+        rmSync(`.state/${stack}`, { recursive: true });
+        rmSync(`Pulumi.${stack}.yaml`, { force: true });
+    }
+}
+
+async function docker(...args: string[]): Promise<string[]> {
+    return (await execa("docker", args, { lines: true })).stdout;
+}

@@ -1,0 +1,57 @@
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import type { Scenario } from "./scenarios";
+
+export const recordFile = "test/e2e/results.json";
+
+/** The last run of a scenario. */
+export interface Result {
+    readonly passed: boolean;
+    readonly tree: string;
+    /** HEAD at the time, with `-dirty` if the run included uncommitted changes. */
+    readonly commit: string;
+    readonly date: string;
+    readonly tests: number;
+    readonly minutes: number;
+    /** A later tree for which the result counts too, and why the changes in between cannot affect it. */
+    readonly unaffected?: { readonly tree: string; readonly reasons: readonly string[] };
+}
+
+export type Results = Readonly<Record<string, Result>>;
+export type State = "passed" | "unaffected" | "outdated" | "failed" | "not run";
+
+export function stateOf({ name, tree }: Scenario, results: Results): State {
+    const result = results[name];
+    if (result === undefined || !result.passed) {
+        return result === undefined ? "not run" : "failed";
+    }
+    if (result.tree === tree) {
+        return "passed";
+    }
+    return result.unaffected?.tree === tree ? "unaffected" : "outdated";
+}
+
+/** The scenarios that still have to pass before a release. */
+export function pendingScenarios(scenarios: readonly Scenario[], results: Results): Scenario[] {
+    return scenarios.filter((scenario) => !["passed", "unaffected"].includes(stateOf(scenario, results)));
+}
+
+/** Carries the outdated passes of these scenarios over to their current trees. */
+export function carryOver(scenarios: readonly Scenario[], results: Results, reason: string): Results {
+    const carried = scenarios.flatMap((scenario): [string, Result][] => {
+        const result = results[scenario.name];
+        const unaffected = { tree: scenario.tree, reasons: [...(result?.unaffected?.reasons ?? []), reason] };
+        return result && stateOf(scenario, results) === "outdated" ? [[scenario.name, { ...result, unaffected }]] : [];
+    });
+    return { ...results, ...Object.fromEntries(carried) };
+}
+
+export function readResults(): Results {
+    return existsSync(recordFile) ? (JSON.parse(readFileSync(recordFile, "utf8")) as Results) : {};
+}
+
+/** Adds to the record. A kill leaves either the old file or the new one. */
+export function saveResults(results: Results): void {
+    const entries = Object.entries({ ...readResults(), ...results }).sort(([one], [other]) => (one < other ? -1 : 1));
+    writeFileSync(`${recordFile}.new`, `${JSON.stringify(Object.fromEntries(entries), null, 4)}\n`);
+    renameSync(`${recordFile}.new`, recordFile);
+}

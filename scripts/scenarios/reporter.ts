@@ -1,0 +1,50 @@
+import { basename } from "node:path";
+import { execaSync } from "execa";
+import { type MochaOptions, reporters, type Runner } from "mocha";
+import { recordFile, saveResults } from "./record";
+import { readScenarios } from "./scenarios";
+
+/** Mocha's usual reporter, which also records each scenario as soon as it has ended. */
+export = class RecordingReporter extends reporters.Spec {
+    private readonly scenarios = readScenarios();
+    private readonly commit = currentCommit();
+    private current = { name: "", started: 0, tests: 0, failures: 0 };
+
+    constructor(runner: Runner, options: MochaOptions) {
+        super(runner, options);
+        runner.on("suite", ({ root, file = "" }) => {
+            const name = basename(file, ".ts");
+            if (!root && name !== this.current.name) {
+                this.record();
+                this.current = { name, started: Date.now(), tests: 0, failures: 0 };
+            }
+        });
+        runner.on("pass", () => this.current.tests++);
+        runner.on("fail", () => this.current.failures++);
+        runner.on("pending", () => this.current.failures++);
+        runner.on("end", () => {
+            this.record();
+        });
+    }
+
+    private record(): void {
+        const { name, started, tests, failures } = this.current;
+        const tree = this.scenarios.find((each) => each.name === name)?.tree;
+        if (tree === undefined) {
+            return;
+        }
+        if (!readScenarios().some((each) => each.tree === tree)) {
+            console.error(`${name} is not recorded, because files changed while it ran`);
+            return;
+        }
+        const [date, minutes] = [new Date().toISOString().slice(0, 10), Math.round((Date.now() - started) / 60_000)];
+        saveResults({
+            [name]: { passed: tests > 0 && failures === 0, tree, commit: this.commit, date, tests, minutes },
+        });
+    }
+};
+
+function currentCommit(): string {
+    const changes = execaSync("git", ["status", "--porcelain", "--", `:!${recordFile}`]).stdout;
+    return execaSync("git", ["rev-parse", "--short", "HEAD"]).stdout + (changes === "" ? "" : "-dirty");
+}

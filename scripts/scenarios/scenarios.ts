@@ -1,0 +1,40 @@
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { basename } from "node:path";
+import { execaSync } from "execa";
+
+const folder = "test/e2e/scenarios/dayTwo/";
+/** `npm run test:e2e` includes this one. */
+const alias = `${folder}replace.ts`;
+
+export interface Scenario {
+    readonly name: string;
+    /** A hash of the scenario's file and of all other files that can affect it. */
+    readonly tree: string;
+    /** Scenarios with the same value run on one cluster. */
+    readonly cluster: string;
+}
+
+/** The scenarios of the working tree in the current folder, including uncommitted changes. */
+export function readScenarios(): Scenario[] {
+    const { stdout } = execaSync("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"]);
+    const files = stdout.split("\0").filter(existsSync).sort();
+    const common = createHash("sha256");
+    for (const file of files.filter(affectsAllScenarios)) {
+        common.update(`\0${file}\0`).update(readFileSync(file));
+    }
+    return files
+        .filter((file) => file.startsWith(folder) && file !== alias)
+        .map((file) => {
+            const [name, text] = [basename(file, ".ts"), readFileSync(file, "utf8")];
+            const shared = /^import \{ cluster \} from "(.*)"/m.exec(text)?.[1];
+            return { name, tree: common.copy().update(text).digest("hex").slice(0, 12), cluster: shared ?? name };
+        });
+}
+
+/** Everything but documents, other tests, and the tools that release the product or record the scenarios. */
+export function affectsAllScenarios(file: string): boolean {
+    return file.startsWith("test/")
+        ? file.includes("/support/") && !file.endsWith(".test.ts")
+        : !/^(docs|\.ci|scripts\/(release|scenarios))\/|\.md$/.test(file);
+}
