@@ -134,10 +134,13 @@ config:
     description: "Pod network: flannel, cilium, or none to install one yourself; for example flannel"
     default: flannel
   ciliumChart:
-    description: Version and digest of Cilium's Helm chart; for example 1.20.0@sha256:c5f013912360d1a334f44ef25f36da59ba3414cdb48f466ee12d0c4fdff27883
+    description: Version and digest of Cilium's Helm chart; for example 1.20.5@sha256:0c7592eb75179ecf46dd3ec22145916f0164c4401214ea15afb5b230b1d11a21
     default: ""
   ciliumValues:
     description: "Helm values for the Cilium chart; for example {hubble: {relay: {enabled: true}}}"
+    default: ""
+  hubbleRenewal:
+    description: Whether a CronJob renews Hubble's certificates; for example true
     default: ""
   networkPolicies:
     description: "Whether NetworkPolicies are enforced: enforced or none; for example enforced"
@@ -265,7 +268,7 @@ config:
     description: Port on this computer's 127.0.0.1 for SSH to the machines of platform local, needed if this computer cannot reach container addresses; for example 16022
     default: ""
   hosts:
-    description: "The existing machines of platform hosts by name, each with address and hostKey, and optionally host, port, user and identity; for example {worker-1: {address: 10.0.0.21, hostKey: ssh-ed25519 AAAA}}"
+    description: "The existing machines of platform hosts by name, each with address and hostKey, and optionally host, port, user, identity and ipv6Address; for example {worker-1: {address: 10.0.0.21, hostKey: ssh-ed25519 AAAA}}"
     default: {}
   virtualAddress:
     description: "Virtual IP for the API server: an unused address in the network of hosts; for example 10.0.0.10"

@@ -23,7 +23,7 @@ export = async () => {
     }
     const [outputs, resources] = await Promise.all([lastOutputsOfStack(), resourcesOfStack()]);
     const last = { ...lastHiddenOutputs(resources), ...outputs };
-    const config = readConfig(platforms, parseFacts(last.facts)?.kubernetesVersion);
+    const config = readConfig(platforms, parseFacts(last.facts));
     const { cluster, platform, facts, nodes, access, keyOutput, appsOutput } = await makeCluster({
         config,
         last,

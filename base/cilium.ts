@@ -7,11 +7,17 @@ export interface CiliumChart {
     readonly sha256: string;
 }
 
-/** The chart used when `ciliumChart` is not set. */
+/** The chart of a new cluster without `ciliumChart`. */
 export const defaultChart: CiliumChart = {
-    version: "1.20.0",
-    sha256: "c5f013912360d1a334f44ef25f36da59ba3414cdb48f466ee12d0c4fdff27883",
+    version: "1.20.5",
+    sha256: "0c7592eb75179ecf46dd3ec22145916f0164c4401214ea15afb5b230b1d11a21",
 };
+
+/** The defaults of all releases. A running cluster keeps the one that it has. */
+export const knownCharts: readonly CiliumChart[] = [
+    { version: "1.20.0", sha256: "c5f013912360d1a334f44ef25f36da59ba3414cdb48f466ee12d0c4fdff27883" },
+    defaultChart,
+];
 
 export function ciliumChartFile({ version, sha256 }: CiliumChart = defaultChart): PinnedFile {
     return { path: `helm.cilium.io/cilium-${version}.tgz`, sha256 };

@@ -7,6 +7,20 @@ export interface Subnet {
     readonly prefix: number;
 }
 
+/** The IPv4 CIDR of `podSubnet` or `serviceSubnet`, which are "IPv4" or "IPv4,IPv6". */
+export function ipv4Part(subnets: string): string {
+    return subnets.replace(/,.*/, "");
+}
+
+/** The IPv6 CIDR of `podSubnet` or `serviceSubnet`, if there is one. */
+export function ipv6Part(subnets: string): string | undefined {
+    return /,(.*)/.exec(subnets)?.[1];
+}
+
+export function isDualStack({ podSubnet }: { readonly podSubnet: string }): boolean {
+    return ipv6Part(podSubnet)?.includes(":") === true;
+}
+
 /** Parses an IPv4 CIDR. */
 export function parseSubnet(cidr: string): Subnet {
     const [, prefix] = IPv4.parseCIDR(cidr);

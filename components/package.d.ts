@@ -5,6 +5,8 @@ import type * as pulumi from "@pulumi/pulumi";
 export interface KubeadmHost {
     /** IPv4 address at which the other machines reach this machine. */
     address: pulumi.Input<string>;
+    /** IPv6 address of a node in a dual-stack cluster. */
+    ipv6Address?: pulumi.Input<string>;
     /** The machine's public SSH host key: "ssh-ed25519 AAAA...", or a key pair's `publicKeyOpenssh`. */
     hostKey: pulumi.Input<string>;
     /** Any text that changes when the server is rebuilt or replaced, such as its id and image. */
@@ -70,12 +72,12 @@ export interface KubeadmClusterArgs {
     controlPlaneEndpoint?: pulumi.Input<string>;
     /**
      * Pod network CIDR, from which each node gets a /24. On platform `aws`, a node and its replacement briefly
-     * exist together and need a /24 each.
+     * exist together and need a /24 each. For dual stack, add an IPv6 CIDR after a comma.
      * @default 10.244.0.0/16
      */
     podSubnet?: pulumi.Input<string>;
     /**
-     * Service network CIDR, /12 to /28.
+     * Service network CIDR, /12 to /28. For dual stack, add an IPv6 CIDR after a comma.
      * @default 10.96.0.0/12
      */
     serviceSubnet?: pulumi.Input<string>;
@@ -193,6 +195,10 @@ export interface KubeadmClusterArgs {
      * Helm values for the Cilium chart.
      */
     ciliumValues?: pulumi.Input<Record<string, any>>;
+    /**
+     * Whether a CronJob renews Hubble's certificates.
+     */
+    hubbleRenewal?: pulumi.Input<boolean>;
     /**
      * Whether NetworkPolicies are enforced: `enforced` or `none`.
      */
@@ -347,7 +353,7 @@ export interface KubeadmClusterArgs {
     mirror?: pulumi.Input<string>;
     /**
      * The existing machines of platform `hosts` by name, each with `address` and `hostKey`, and optionally `host`,
-     * `port`, `user` and `identity`.
+     * `port`, `user`, `identity` and `ipv6Address`.
      */
     hosts: Record<string, KubeadmHost>;
     /**

@@ -1,3 +1,4 @@
+import { isDualStack } from "../base/subnet";
 import { defaultImageRepository } from "../base/imageRepository";
 import { software } from "../base/software";
 import type { ClusterConfig } from "./clusterConfig";
@@ -8,6 +9,7 @@ import { keys } from "./keys";
 import { normalizeSettings } from "./normalize";
 import { autoscalingPools, poolsOf } from "./pools";
 import { filePatches } from "./staticPodFiles";
+import { ipv6Forwarding } from "./values/sysctls";
 
 /** The default of each config key that has a constant default. `withDefaults` computes the others. */
 export const defaults = Object.fromEntries(
@@ -36,6 +38,7 @@ export function withDefaults(
         autoscalingPools(config).length > 0;
     return {
         ...config,
+        ...(isDualStack(config) ? { sysctls: { ...ipv6Forwarding, ...config.sysctls } } : {}),
         patches: { ...filePatches(config), ...config.patches },
         ...(hasWorkers || given.controlPlaneTaints !== undefined ? {} : { controlPlaneTaints: [] }),
     };

@@ -13,6 +13,7 @@ import { controlPlaneFileRules } from "./rules/controlPlaneFiles";
 import { defaults, withDefaults } from "./defaults";
 import { customNameRules } from "./rules/customNames";
 import { dnsRules } from "./rules/dns";
+import { dualStackRules } from "./rules/dualStack";
 import { encryptionRules } from "./rules/encryption";
 import { etcdRules } from "./rules/etcd";
 import { extraArgsRules } from "./rules/extraArgs";
@@ -22,7 +23,8 @@ import { httpProxyRules } from "./rules/httpProxy";
 import { misplacedKeys } from "./misplaced";
 import { misreadNumbers } from "./misread";
 import type { PlatformTraits } from "./platformTraits";
-import { isGiven, readKeys, secretKeys } from "./readKeys";
+import { readKeys, secretKeys } from "./readKeys";
+import { type Running, withRunningDefaults } from "./runningDefaults";
 import { kubeletExtraArgsRules } from "./rules/kubeletExtraArgs";
 import { labelAndTaintRules } from "./rules/labels";
 import { leaderElectionRules } from "./rules/leaderElection";
@@ -60,6 +62,7 @@ const rules: readonly Rule[] = [
     customNameRules,
     versionRules,
     subnetRules,
+    dualStackRules,
     policyRules,
     ciliumRules,
     addonRules,
@@ -90,7 +93,7 @@ const rules: readonly Rule[] = [
 ];
 
 /** Reads and validates the stack's configuration. Throws one error that lists all problems. */
-export function readConfig(platforms: Platforms, runningVersion?: string): ClusterConfig {
+export function readConfig(platforms: Platforms, running?: Running): ClusterConfig {
     if (Object.keys(pulumi.runtime.allConfig()).some((key) => key.startsWith(`${projectName}:`))) {
         throwAll("Pulumi.yaml", projectNameProblems(pulumi.getProject()));
     }
@@ -106,21 +109,8 @@ export function readConfig(platforms: Platforms, runningVersion?: string): Clust
     );
     throwAll(`Pulumi.${pulumi.getStack()}.yaml`, encrypted.map(secretInPublicKey));
     const typed = { file: stackFile(), project: pulumi.getProject() };
-    const given = withRunningVersion(texts, runningVersion);
+    const given = withRunningDefaults(texts, running);
     return parseConfig(platforms, pulumi.getStack(), given, plainTextSecrets(prefix, texts), typed);
-}
-
-/**
- * Defaults `kubernetesVersion` to the version that the cluster runs, so that leaving the key out never causes an
- * upgrade.
- */
-export function withRunningVersion(
-    texts: Readonly<Record<string, string>>,
-    runningVersion: string | undefined,
-): Readonly<Record<string, string>> {
-    return runningVersion === undefined || isGiven(texts["kubernetesVersion"])
-        ? texts
-        : { ...texts, kubernetesVersion: runningVersion };
 }
 
 /** The raw text of Pulumi.<stack>.yaml; empty if the file is not in the working directory. */

@@ -16,6 +16,7 @@ import { imageRepository } from "./values/imageRepository";
 import { kubeconfigs } from "./values/kubeconfigs";
 import { nodeSettingsMap } from "./values/nodeSettings";
 import { givenPki } from "./values/pki";
+import { subnets } from "./values/subnets";
 import { workerPoolMap } from "./values/poolReader";
 import {
     anyMap,
@@ -132,18 +133,18 @@ export const clusterKeys = {
     },
     /**
      * Pod network CIDR, from which each node gets a /24. On platform `aws`, a node and its replacement briefly exist
-     * together and need a /24 each.
+     * together and need a /24 each. For [dual stack](dual-stack.md), add an IPv6 CIDR after a comma.
      */
     podSubnet: {
-        type: "IPv4 CIDR",
-        read: word,
+        type: "text",
+        read: subnets,
         default: "10.244.0.0/16",
         fixed: "determines the addresses of running pods",
     },
-    /** Service network CIDR, /12 to /28. */
+    /** Service network CIDR, /12 to /28. For dual stack, add an IPv6 CIDR after a comma. */
     serviceSubnet: {
-        type: "IPv4 CIDR",
-        read: word,
+        type: "text",
+        read: subnets,
         default: "10.96.0.0/12",
         fixed: "determines the addresses of existing Services",
     },
@@ -316,11 +317,13 @@ export const clusterKeys = {
     ciliumChart: {
         type: "text",
         read: ciliumChart,
-        absent: `\`${defaultChart.version}\``,
+        absent: `\`${defaultChart.version}\` for a new cluster`,
         example: `${defaultChart.version}@sha256:${defaultChart.sha256}`,
     },
     /** Helm values for the Cilium chart. */
     ciliumValues: { type: "map", read: anyMap, absent: "`{}`", example: "{hubble: {relay: {enabled: true}}}" },
+    /** Whether a CronJob renews [Hubble's certificates](cilium.md#hubbles-certificates). */
+    hubbleRenewal: { type: "boolean", read: trueOrFalse, absent: "`true` for a new cluster", example: "true" },
     /** Whether NetworkPolicies are enforced: `enforced` or `none`. See [network policies](#network-policies). */
     networkPolicies: {
         type: "text",

@@ -12,12 +12,20 @@ export function proxyOf(config: ClusterConfig): HttpProxy | undefined {
     if (config.httpProxy === undefined) {
         return undefined;
     }
-    const clusterAddresses = [config.podSubnet, config.serviceSubnet, ".svc", `.${config.dnsDomain}`];
     const siteAddresses = config.noProxy ?? [...privateNetworks, ...mirrorHosts(config)];
     return {
         url: config.httpProxy,
-        exceptions: [...new Set([...localAddresses, ...clusterAddresses, ...siteAddresses])],
+        exceptions: [...new Set([...localAddresses, ...clusterAddresses(config), ...siteAddresses])],
     };
+}
+
+/** The CIDRs and DNS suffixes of pods and Services, as entries of NO_PROXY. */
+export function clusterAddresses({
+    podSubnet,
+    serviceSubnet,
+    dnsDomain,
+}: Pick<ClusterConfig, "podSubnet" | "serviceSubnet" | "dnsDomain">): string[] {
+    return [...podSubnet.split(","), ...serviceSubnet.split(","), ".svc", `.${dnsDomain}`];
 }
 
 function mirrorHosts({ mirror = "", registryMirrors }: ClusterConfig): string[] {

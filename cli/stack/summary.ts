@@ -48,8 +48,7 @@ export function summarize(fileText: string | undefined, { resources, secretsProv
         const value = entries.find(([key]) => stripProjectPrefix(key, projectName) === name)?.[1] ?? "";
         return typeof value === "string" || typeof value === "number" ? String(value).trim() : ifNotText;
     };
-    const facts: Partial<Facts> | undefined = resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.outputs
-        ?.facts;
+    const facts = factsOfProgram(resources);
     const isAdopting = facts ? facts.adoption === "observe" : configured("adoption") !== "";
     const deployed = platformComponents.find(([, component]) => resources.some(({ type }) => type === component))?.[0];
     const defaultPlatform = file === undefined || file.environment !== undefined ? "unknown" : "local";
@@ -91,4 +90,9 @@ export function isEncrypted(value: unknown): boolean {
     }
     const isSecret = Object.keys(value).join() === "secure" && typeof Object.values(value)[0] === "string";
     return isSecret || Object.values(value).some(isEncrypted);
+}
+
+/** The stack output `facts`; undefined if no update has completed. */
+export function factsOfProgram(resources: State["resources"]): Partial<Facts> | undefined {
+    return resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.outputs?.facts;
 }

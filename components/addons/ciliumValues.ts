@@ -1,3 +1,4 @@
+import { isDualStack } from "../../base/subnet";
 import { tolerationsOf } from "../../base/taint";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { hasOneNode } from "../../config/pools";
@@ -21,6 +22,7 @@ export function ciliumValues(config: ClusterConfig, endpoint: string): Record<st
     return {
         // Use the nodes' pod CIDRs. Cilium's default IPAM pool is all of 10.0.0.0/8.
         ipam: { mode: "kubernetes" },
+        ...(isDualStack(config) ? { ipv6: { enabled: true } } : {}),
         k8sServiceHost: host,
         k8sServicePort: String(port),
         kubeProxyReplacement: config.kubeProxyMode === "none",
@@ -29,7 +31,11 @@ export function ciliumValues(config: ClusterConfig, endpoint: string): Record<st
         // Lets pods prefer the CoreDNS pod on their own node.
         loadBalancer: { serviceTopology: true },
         policyEnforcementMode: config.networkPolicies === "none" ? "never" : "default",
-        hubble: { peerService: { clusterDomain: config.dnsDomain } },
+        hubble: {
+            peerService: { clusterDomain: config.dnsDomain },
+            // By default Helm issues Hubble's certificates once, for a year.
+            ...(config.hubbleRenewal === false ? {} : { tls: { auto: { method: "cronJob" } } }),
+        },
         // Restart Cilium's pods when their configuration changes. By default they keep running with the old settings.
         rollOutCiliumPods: true,
         updateStrategy: oneNodeAtATime,

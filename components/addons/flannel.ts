@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { ipv4Part, ipv6Part } from "../../base/subnet";
 import { flannelImages } from "../../base/software";
 import { multiDocument, yamlDocument } from "../../base/yamlDocument";
 
@@ -70,7 +71,13 @@ const clusterRoleBinding = {
 // flannel's ConfigMap. flannel uses iptables in either kube-proxy mode, because it restores iptables rules within 5 s
 // after a firewall reload, but never restores nftables rules.
 function configMap({ podSubnet }: FlannelArgs): Record<string, unknown> {
-    const network = { Network: podSubnet, EnableNFTables: false, Backend: { Type: "vxlan" } };
+    const ipv6 = ipv6Part(podSubnet);
+    const network = {
+        Network: ipv4Part(podSubnet),
+        ...(ipv6 === undefined ? {} : { EnableIPv6: true, IPv6Network: ipv6 }),
+        EnableNFTables: false,
+        Backend: { Type: "vxlan" },
+    };
     return {
         apiVersion: "v1",
         kind: "ConfigMap",

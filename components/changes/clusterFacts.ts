@@ -82,6 +82,7 @@ export interface ClusterFacts
     readonly etcdVersion?: string;
     /** Version of the Cilium chart; set only with `cni: cilium`. */
     readonly ciliumVersion?: string;
+    readonly hubbleRenewal?: true;
     /** Settings of running components, recorded so that a preview can show the effects of changing them. */
     readonly settings: Pick<ClusterConfig, SettingKey>;
     /** The HTTP proxy, without its credentials. */
@@ -132,6 +133,7 @@ export function facts(config: ClusterConfig, controlPlaneEndpoint: string, remem
         etcdNodes: etcdNames(config),
         ...(config.etcd === "stacked" ? {} : { etcdVersion: partsOf(config.kubernetesVersion).etcdRelease }),
         ...(config.cni === "cilium" ? { ciliumVersion: (config.ciliumChart ?? defaultChart).version } : {}),
+        ...(config.cni === "cilium" && config.hubbleRenewal !== false ? { hubbleRenewal: true } : {}),
         ...platforms[config.platform].facts(config),
         settings: pick(config, settingKeys),
         ...describeProxy(proxyOf(config)),

@@ -1,3 +1,4 @@
+import { isDualStack } from "../../base/subnet";
 import { filesOfFlags } from "../../config/staticPodFiles";
 import { namesWith } from "../../config/key";
 import { clusterKeys, keys } from "../../config/keys";
@@ -35,6 +36,7 @@ type Rule = (before: ClusterFacts, after: ClusterFacts) => string[];
 
 const rules: readonly Rule[] = [
     immutableFields,
+    dualStackRules,
     cloudProviderRules,
     renamingRules,
     serviceAccountTokenRules,
@@ -55,12 +57,35 @@ function immutableFields(before: ClusterFacts, after: ClusterFacts): string[] {
     const { endpointAdvice = defaultAdvice } = platformChanges(before, after);
     return namesWith(keys, "fixed")
         .filter((key) => before[key] !== after[key])
+        .filter((key) => !(togglesDualStack(before, after) && (key === "podSubnet" || key === "serviceSubnet")))
         .filter((key) => before.platform === after.platform || key in clusterKeys)
         .map(
             (key) =>
                 `${key}: ${before[key] ?? "none"} cannot become ${after[key] ?? "none"}, because this key ${keys[key].fixed}; ` +
                 (key === "controlPlaneEndpoint" ? endpointAdvice : defaultAdvice),
         );
+}
+
+/** Refuses to add or remove IPv6, or to change the IPv6 address of a running node. */
+function dualStackRules(before: ClusterFacts, after: ClusterFacts): string[] {
+    if (togglesDualStack(before, after)) {
+        return [
+            `podSubnet: ${before.podSubnet} cannot become ${after.podSubnet}; dual stack cannot be turned ${isDualStack(after) ? "on" : "off"} later, ` +
+                "because Kubernetes assigns each node its pod CIDRs only once; restore podSubnet and serviceSubnet, or create a second stack and move the workloads",
+        ];
+    }
+    return Object.entries(before.ipv6Addresses ?? {}).flatMap(([name, address]) => {
+        const wanted = after.ipv6Addresses?.[name] ?? address;
+        return wanted === address || isRestored(before, after) || replacedNodes(before, after).includes(name)
+            ? []
+            : [
+                  `hosts: ${name}: ipv6Address: ${address} cannot become ${wanted} on a running node; add ${name} to replace`,
+              ];
+    });
+}
+
+function togglesDualStack(before: ClusterFacts, after: ClusterFacts): boolean {
+    return isDualStack(before) !== isDualStack(after);
 }
 
 /**

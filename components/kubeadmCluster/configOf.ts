@@ -4,9 +4,10 @@ import { didYouMean } from "../../base/names";
 import { throwAll } from "../../base/problems";
 import type { ClusterFacts } from "../changes/clusterFacts";
 import { pendingIdentity } from "../platforms/hosts/identity";
-import { parseConfig, withRunningVersion } from "../../config";
+import { parseConfig } from "../../config";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { argumentKeys } from "../../config/keys";
+import { withRunningDefaults } from "../../config/runningDefaults";
 import { knownAddonArgs } from "./addonArgs";
 import { isMap } from "./values";
 
@@ -48,11 +49,11 @@ export function configOf(name: string, args: Args, before?: ClusterFacts): Clust
     return parseConfig(
         platforms,
         name,
-        withRunningVersion(
+        withRunningDefaults(
             Object.fromEntries(
                 texts.map(([key, value]) => [key, typeof value === "string" ? value : JSON.stringify(value)]),
             ),
-            before?.kubernetesVersion,
+            before,
         ),
         [],
         { file: "", project: "" },
@@ -82,7 +83,11 @@ function withPlaceholders(hosts: unknown, before: ClusterFacts | undefined): Arg
             const isPending =
                 !isMap(host) || pulumi.containsUnknowns(host["identity"] ?? [host["address"], host["hostKey"]]);
             const identity = isPending ? { identity: pendingIdentity } : {};
-            return [name, { address, hostKey, ...Object.fromEntries(fields), ...identity }];
+            const ipv6 =
+                !isMap(host) || pulumi.isUnknown(host["ipv6Address"])
+                    ? { ipv6Address: before?.ipv6Addresses?.[name] ?? `100::${index + 1}` }
+                    : {};
+            return [name, { address, ...ipv6, hostKey, ...Object.fromEntries(fields), ...identity }];
         }),
     );
 }

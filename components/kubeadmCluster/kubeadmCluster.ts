@@ -192,6 +192,7 @@ function hostInputs(name: string, host: KubeadmHost | undefined): HostInputs {
         .apply((value) => hostsKeys.hosts.read({ [name]: value as Json })[name] as HostSettings);
     return {
         address: read.address,
+        ipv6Address: read.apply(({ ipv6Address }) => ipv6Address ?? ""),
         host: read.apply(({ address, host: own }) => own ?? address),
         port: read.apply(({ port }) => port ?? sshPort),
         user: read.user,

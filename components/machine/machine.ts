@@ -37,6 +37,8 @@ export interface Machine {
     readonly connection: Connection;
     /** IP address on the cluster's network. */
     readonly address: pulumi.Output<string>;
+    /** The second address of a node in a dual-stack cluster. */
+    readonly ipv6Address?: pulumi.Input<string> | undefined;
     /** An ID that changes when the machine is replaced. */
     readonly identity: pulumi.Output<string>;
     /** The resource that creates the machine, or that reserves an existing machine for this cluster. */

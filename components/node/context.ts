@@ -81,7 +81,7 @@ export interface NodeContext extends Downloads {
 
 /** The inputs of the steps that join a machine to the cluster. */
 export interface JoiningArgs {
-    readonly machine: Pick<Machine, "name" | "nodeName" | "address" | "kubeletArgs">;
+    readonly machine: Pick<Machine, "name" | "nodeName" | "address" | "ipv6Address" | "kubeletArgs">;
     readonly role: "control-plane" | "worker";
     /** Taints as "key=value:Effect" or "key:Effect". */
     readonly taints: readonly string[];

@@ -62,7 +62,7 @@ function mergeFlags(user: ExtraArgs, platform: ExtraArgs): ExtraArgs {
 
 /** The kubelet flags that come from the platform, the credential provider and the machine. */
 function kubeletArgsOf(
-    machine: Pick<Machine, "kubeletArgs">,
+    machine: Pick<Machine, "address" | "ipv6Address" | "kubeletArgs">,
     { kubeletArgs, credentialProvider }: JoiningContext,
 ): pulumi.Output<Record<string, string>> {
     const plugin: Readonly<Record<string, string>> =
@@ -72,9 +72,13 @@ function kubeletArgsOf(
                   "image-credential-provider-bin-dir": credentialProviders,
                   "image-credential-provider-config": `${credentialProviders}.yaml`,
               };
-    return pulumi
-        .output(machine.kubeletArgs ?? {})
-        .apply((own): Record<string, string> => ({ ...kubeletArgs, ...plugin, ...own }));
+    const nodeIp = machine.ipv6Address && pulumi.interpolate`${machine.address},${machine.ipv6Address}`;
+    return pulumi.all([machine.kubeletArgs ?? {}, nodeIp]).apply(([own, ip]): Record<string, string> => ({
+        ...kubeletArgs,
+        ...plugin,
+        ...own,
+        ...(ip ? { "node-ip": ip } : {}),
+    }));
 }
 
 /** All configuration documents for `kubeadm init`. */

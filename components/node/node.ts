@@ -29,7 +29,7 @@ import {
     joinControlPlane,
     joinMember,
     membership,
-    prepareControlPlane,
+    prepareScript,
     settleScript,
 } from "./scripts";
 
@@ -82,7 +82,7 @@ export class Node extends pulumi.ComponentResource {
             `${name}-prepare`,
             {
                 ...this.onMachine("run"),
-                script: prepareControlPlane,
+                script: prepareScript(args),
                 values,
                 httpProxy: args.context.httpProxy,
                 limitSeconds: 900,

@@ -1,3 +1,4 @@
+import { isDualStack } from "../../base/subnet";
 import { Script } from "../machine/script";
 import type { NodeArgs } from "./context";
 
@@ -83,6 +84,12 @@ export const settleControlPlane = settleWorker.with(
     "records.sh",
 );
 export const membership = new Script("components/node/membership.sh", "kubectl.sh", "drained.sh");
+
+/** prepare.sh for a node, with the optional parts that its cluster needs. */
+export function prepareScript({ role, context }: NodeArgs): Script {
+    const script = role === "worker" ? prepareWorker : prepareControlPlane;
+    return isDualStack(context.clusterConfiguration) ? script.with("ipv6.sh") : script;
+}
 
 /** settle.sh for a node, with the optional parts that its cluster needs. */
 export function settleScript({ role, context }: NodeArgs): Script {

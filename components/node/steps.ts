@@ -1,4 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
+import { isDualStack } from "../../base/subnet";
+import { clusterAddresses } from "../../config/proxy";
 import { endpointParts } from "../../config/rules/addresses";
 import { lastValue } from "../../config/kubeletFlags";
 import { goBoolean } from "../../config/values/goSyntax";
@@ -100,15 +102,17 @@ function runtimeValues({
     };
 }
 
-/** Variables for pod-network.sh. */
+/** Variables for pod-network.sh and ipv6.sh. */
 export function podNetworkValues({
+    machine,
     kubelet,
     kubeletExtraArgs,
     context,
-}: Pick<JoiningArgs, "kubelet" | "kubeletExtraArgs" | "context">): Values {
+}: Pick<JoiningArgs, "machine" | "kubelet" | "kubeletExtraArgs" | "context">): Values {
     return {
         CNI: context.cni,
         RESOLV_CONF: lastValue(kubeletExtraArgs, "resolv-conf") ?? resolvConfOf(kubelet) ?? context.resolvConf,
+        ...(isDualStack(context.clusterConfiguration) ? { IPV6_ADDRESS: machine.ipv6Address ?? "" } : {}),
     };
 }
 
@@ -256,12 +260,11 @@ export function membershipValues({ machine, labels, taints, context }: NodeArgs,
  * nodes, pods and Services.
  */
 function noProxyHosts({ machine, role, context }: JoiningArgs): pulumi.Output<string[]> {
-    const { podSubnet, serviceSubnet, dnsDomain } = context.clusterConfiguration;
     return pulumi.all([context.endpoint, machine.address]).apply(([{ forNodes }, address]) => {
         const endpoint = forNodes.replace(/:\d+$/, "");
         return role === "worker"
             ? [endpoint]
-            : [endpoint, `network of ${address}`, podSubnet, serviceSubnet, ".svc", `.${dnsDomain}`];
+            : [endpoint, `network of ${address}`, ...clusterAddresses(context.clusterConfiguration)];
     });
 }
 

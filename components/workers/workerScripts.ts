@@ -4,7 +4,7 @@ import { throughProxy } from "../machine/httpProxy";
 import { nodeNameOf } from "../machine/machine";
 import type { RemoteRun } from "../machine/runScript";
 import type { NodeArgs } from "../node/context";
-import { drain, membership, prepareWorker, settleScript, storedJoin } from "../node/scripts";
+import { drain, membership, prepareScript, settleScript, storedJoin } from "../node/scripts";
 import { needsServingCertificate } from "../node/serving";
 import { drainValues, membershipValues, podNetworkValues, prepareValues, settleValues } from "../node/steps";
 import { sysctlScripts } from "../node/sysctls";
@@ -13,7 +13,7 @@ import type { Revision } from "./revisions";
 /** Checks the machine and installs its software. On a running node it only downloads. */
 export function prepareRun(args: NodeArgs): RemoteRun {
     const values = { ...prepareValues(args), ...podNetworkValues(args) };
-    return { ...onMachine(args), script: prepareWorker, values, limitSeconds: 900 };
+    return { ...onMachine(args), script: prepareScript(args), values, limitSeconds: 900 };
 }
 
 /** Sets the user's kernel parameters again, because prepare.sh resets some of them. */
@@ -46,7 +46,14 @@ export function membershipRun(args: NodeArgs, token: pulumi.Output<string>): Rem
  */
 export function revisionOf(worker: NodeArgs): pulumi.Output<Revision> {
     const none = pulumi.output("");
-    const anonymous = { name: "", nodeName: none, address: none, identity: none, kubeletArgs: {} };
+    const anonymous = {
+        name: "",
+        nodeName: none,
+        address: none,
+        ipv6Address: undefined,
+        identity: none,
+        kubeletArgs: {},
+    };
     const args = {
         ...worker,
         machine: { ...worker.machine, ...anonymous },

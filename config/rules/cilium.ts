@@ -10,7 +10,7 @@ const derivedValues = {
 /** Checks that the Cilium keys are used only with `cni: cilium` and do not conflict with other keys. */
 export function ciliumRules(config: ClusterConfig): string[] {
     if (config.cni !== "cilium") {
-        return (["ciliumChart", "ciliumValues"] as const)
+        return (["ciliumChart", "ciliumValues", "hubbleRenewal"] as const)
             .filter((key) => config[key] !== undefined)
             .map((key) => `${key}: has no effect with cni: ${config.cni}; set cni: cilium, or leave it out`);
     }

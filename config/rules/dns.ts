@@ -1,4 +1,5 @@
 import { IPv4 } from "ipaddr.js";
+import { ipv4Part } from "../../base/subnet";
 import type { ClusterConfig } from "../clusterConfig";
 import { serverParts } from "../values/dns";
 
@@ -11,7 +12,7 @@ export function dnsRules({
 }: ClusterConfig): string[] {
     const loops = (key: string, servers: readonly string[]): string[] =>
         servers
-            .filter((server) => serverParts(server).address === clusterDns(serviceSubnet))
+            .filter((server) => serverParts(server).address === clusterDns(ipv4Part(serviceSubnet)))
             .map(
                 (server) =>
                     `${key}: ${server} is the cluster's own DNS Service, so queries would loop; use another server`,

@@ -1,5 +1,5 @@
 import { IPv4 } from "ipaddr.js";
-import { overlap, parseSubnet } from "../../base/subnet";
+import { ipv4Part, overlap, parseSubnet } from "../../base/subnet";
 import type { ClusterConfig } from "../clusterConfig";
 import type { Json } from "../values/readers";
 import type { PlatformTraits } from "../platformTraits";
@@ -12,23 +12,24 @@ export const subnetExamples = {
     serviceSubnet: "10.96.0.0/12",
 } as const;
 
-type SubnetKey = keyof typeof subnetExamples;
+export type SubnetKey = keyof typeof subnetExamples;
 
-const subnetKeys = ["podSubnet", "serviceSubnet"] as const;
+export const subnetKeys = ["podSubnet", "serviceSubnet"] as const;
 
 /** Checks that the pod and Service subnets are valid CIDRs of a usable size and do not overlap. */
 export function subnetRules(config: ClusterConfig, platform: PlatformTraits): string[] {
     const malformed = subnetKeys.flatMap((key) => {
-        const problem = cidrProblem(config[key], subnetExamples[key]);
+        const problem = ipv4Problem(config, key);
         return problem === undefined ? [] : [{ key, problem }];
     });
     const usable = subnetKeys.filter((key) => malformed.every((each) => each.key !== key));
     return [
         ...malformed.map(({ key, problem }) => `${key}: ${problem}`),
         ...usable.flatMap((key) =>
-            sizeRules[key](config, platform).map((problem) => `${key}: ${config[key]} ${problem}`),
+            sizeRules[key](config, platform).map((problem) => `${key}: ${ipv4Part(config[key])} ${problem}`),
         ),
-        ...(usable.length === 2 && overlap(parseSubnet(config.podSubnet), parseSubnet(config.serviceSubnet))
+        ...(usable.length === 2 &&
+        overlap(parseSubnet(ipv4Part(config.podSubnet)), parseSubnet(ipv4Part(config.serviceSubnet)))
             ? [
                   `podSubnet: ${config.podSubnet} overlaps serviceSubnet ${config.serviceSubnet}; choose subnets that do not overlap`,
               ]
@@ -38,10 +39,17 @@ export function subnetRules(config: ClusterConfig, platform: PlatformTraits): st
     ];
 }
 
+function ipv4Problem(config: ClusterConfig, key: SubnetKey): string | undefined {
+    const first = ipv4Part(config[key]);
+    return first.includes(":")
+        ? `"${config[key]}" makes IPv6 the primary family, but nodes reach the API over IPv4; put an IPv4 CIDR first, for example ${subnetExamples[key]},${first}`
+        : cidrProblem(first, subnetExamples[key]);
+}
+
 /** Validates an IPv4 CIDR. Returns the error message, or undefined if valid. */
 export function cidrProblem(cidr: string, example: string): string | undefined {
     if (cidr.includes(",") || cidr.includes(":")) {
-        return `"${cidr}" is IPv6 or dual-stack, which is not supported yet; use one IPv4 CIDR, for example ${example}`;
+        return `"${cidr}" is not supported here; use one IPv4 CIDR, for example ${example}`;
     }
     if (!IPv4.isValidCIDRFourPartDecimal(cidr)) {
         return `"${cidr}" is not an IPv4 CIDR; for example ${example}`;
@@ -59,7 +67,7 @@ export function cidrProblem(cidr: string, example: string): string | undefined {
 
 const sizeRules: Readonly<Record<SubnetKey, (config: ClusterConfig, platform: PlatformTraits) => string[]>> = {
     podSubnet: (config, platform) => {
-        const { prefix } = parseSubnet(config.podSubnet);
+        const { prefix } = parseSubnet(ipv4Part(config.podSubnet));
         const { nodes, surging } = peakNodeCount(config, platform);
         const mask = nodeMask(config);
         if (mask - prefix > 16) {
@@ -76,7 +84,7 @@ const sizeRules: Readonly<Record<SubnetKey, (config: ClusterConfig, platform: Pl
             : [];
     },
     serviceSubnet: (config) => {
-        const { prefix } = parseSubnet(config.serviceSubnet);
+        const { prefix } = parseSubnet(ipv4Part(config.serviceSubnet));
         if (prefix < 12) {
             return ["is too large; Kubernetes allows at most a /12"];
         }
@@ -85,7 +93,7 @@ const sizeRules: Readonly<Record<SubnetKey, (config: ClusterConfig, platform: Pl
 };
 
 /** The peak number of nodes, and how many of those are temporary surge nodes during replacements. */
-function peakNodeCount(config: ClusterConfig, { surges }: PlatformTraits): { nodes: number; surging: number } {
+export function peakNodeCount(config: ClusterConfig, { surges }: PlatformTraits): { nodes: number; surging: number } {
     const autoscaling = autoscalingPools(config);
     const renewed = autoscaling.map(({ max, maxUnavailable }) => Math.min(max, maxUnavailable));
     const surging = surges ? config.replace.length + Math.max(0, ...renewed) : 0;
@@ -150,6 +158,6 @@ export function subnetsContaining(config: ClusterConfig, address: string): Subne
 /** Which of the pod and Service subnets overlap a CIDR. Invalid subnets are skipped. */
 export function overlapping(config: ClusterConfig, cidr: string): SubnetKey[] {
     return subnetKeys
-        .filter((key) => cidrProblem(config[key], subnetExamples[key]) === undefined)
-        .filter((key) => overlap(parseSubnet(config[key]), parseSubnet(cidr)));
+        .filter((key) => ipv4Problem(config, key) === undefined)
+        .filter((key) => overlap(parseSubnet(ipv4Part(config[key])), parseSubnet(cidr)));
 }

@@ -1,4 +1,5 @@
 import { IPv4 } from "ipaddr.js";
+import { ipv4Part } from "../../base/subnet";
 import { haproxyMaxConnections, ingressNodePorts } from "../../base/ports";
 import { ingressCapacity, traefikOf } from "../addons";
 import type { ClusterConfig } from "../clusterConfig";
@@ -75,8 +76,8 @@ export function addressPoolRules(config: ClusterConfig, used: Readonly<Record<st
         const others = [
             ...Object.entries({
                 ...used,
-                podSubnet,
-                serviceSubnet,
+                podSubnet: ipv4Part(podSubnet),
+                serviceSubnet: ipv4Part(serviceSubnet),
                 controlPlaneEndpoint: controlPlaneEndpoint?.split(":")[0],
             }),
             ...ranges.slice(0, index).map((earlier) => ["an earlier entry", earlier] as const),

@@ -1,4 +1,5 @@
 import { posix } from "node:path";
+import { clusterAddresses } from "../proxy";
 import type { ClusterConfig } from "../clusterConfig";
 import { normalizePath, kubeadmMounts } from "../staticPodFiles";
 import { type HostPathMount, type StaticPod, staticPods } from "../values/staticPods";
@@ -30,7 +31,7 @@ export function staticPodRules(config: ClusterConfig): string[] {
  */
 function proxyProblems(pod: string, variables: readonly string[], config: ClusterConfig): string[] {
     const proxy = variables.find((name) => /^https?_proxy$/i.test(name));
-    const direct = [config.podSubnet, config.serviceSubnet, ".svc", `.${config.dnsDomain}`].join(",");
+    const direct = clusterAddresses(config).join(",");
     return proxy === undefined || variables.some((name) => /^no_proxy$/i.test(name))
         ? []
         : [

@@ -1,3 +1,4 @@
+import { isDualStack } from "../../base/subnet";
 import { distance, nearest } from "../../base/names";
 import type { ClusterConfig } from "../clusterConfig";
 import { severalNumbers, singleNumbers, texts } from "../tables/kernelParameters";
@@ -55,10 +56,14 @@ const setByKubeProxy: Readonly<Record<string, string>> = {
 };
 
 /** Validates the names and values of kernel parameters, and rejects those that the cluster depends on. */
-export function sysctlRules({ sysctls = {}, kubeProxyMode }: ClusterConfig): string[] {
+export function sysctlRules(config: ClusterConfig): string[] {
+    const { sysctls = {}, kubeProxyMode } = config;
     return Object.entries(sysctls).flatMap(([name, value]) => {
         const problem =
-            nameProblem(name) ?? managedParameterProblem(name, value, kubeProxyMode) ?? valueProblem(name, value);
+            nameProblem(name) ??
+            dualStackProblem(name, value, config) ??
+            managedParameterProblem(name, value, kubeProxyMode) ??
+            valueProblem(name, value);
         return problem === undefined ? [] : [`sysctls: ${name}${problem}`];
     });
 }
@@ -85,6 +90,14 @@ function nameProblem(name: string): string | undefined {
     return like === undefined || distance(general, like) > 2
         ? undefined
         : ` is not a kernel parameter; did you mean ${like}?`;
+}
+
+function dualStackProblem(name: string, value: string, config: ClusterConfig): string | undefined {
+    const setting = /^net\.ipv6\.conf\.(?:all|default|\*)\.(forwarding|disable_ipv6)$/.exec(name)?.[1];
+    const required = setting === "forwarding" ? 1 : 0;
+    return setting !== undefined && isDualStack(config) && goInteger(value) !== required
+        ? ` must stay ${required} for dual stack; leave it out`
+        : undefined;
 }
 
 function managedParameterProblem(name: string, value: string, kubeProxyMode: string): string | undefined {

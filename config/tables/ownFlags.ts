@@ -65,7 +65,6 @@ export const ownFlags: Readonly<Record<ExtraArgsKey, Readonly<Record<string, str
         "cluster-signing-key-file": certificates,
         kubeconfig: byKubeadm,
         "leader-elect": election,
-        "node-cidr-mask-size-ipv6": "is for IPv6 pods, which are not supported yet; use node-cidr-mask-size-ipv4",
         "requestheader-client-ca-file": certificates,
         "root-ca-file": certificates,
         "secure-port": probed,

@@ -16,3 +16,6 @@ export const sysctls: Reader<Readonly<Record<string, string>>> = (value) =>
 export function isGlob(name: string): boolean {
     return /[*?[]/.test(name);
 }
+
+/** Added to `sysctls` in a dual-stack cluster. */
+export const ipv6Forwarding = { "net.ipv6.conf.all.forwarding": "1" };

@@ -19,6 +19,7 @@ mount --make-rshared /
 device=$(ip -4 -oneline address | awk -v own="$ADDRESS/" 'index($4, own) == 1 {print $2}')
 nobody=${ADDRESS%.*}.254
 ip route replace default via "$nobody" dev "$device"
+[[ -z ${IPV6_ADDRESS:-} ]] || ip -6 route replace default via "${IPV6_ADDRESS%:*}:fffe" dev "$device"
 
 # Docker's own resolver listens on a loopback address that no pod can reach.
 echo "nameserver $nobody" >/etc/resolv.conf

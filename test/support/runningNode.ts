@@ -262,7 +262,7 @@ function commands(node: FakeNode): Record<string, StubBody> {
         etcdctl: `${silent} [[ $line != *' member list' ]] || cat '${path(cluster)}/members'`,
         kubectl: `${silent} case $line in
             *'controlPlaneNodes}') cat '${path(cluster)}/declared' ;;
-            *'get nodes'*) printf '10.0.0.%s\\n' 11 12 13 ;;
+            *'get nodes'*) printf '10.0.0.%s\\n' '11 fd00::11' '12 fd00::12' 13 ;;
             *'described}') cat '${path(cluster)}/mark' ;;
             *'addons}') cat '${path(cluster)}/addons' 2>/dev/null || true ;;
             *' pulumi-kubeadm/addons-') : >'${path(cluster)}/addons' ;;

@@ -60,7 +60,13 @@ async function readWithAgent(access: Access, folder: string, socket: string): Pr
             const reason = /^ *seen: *(.*)/m.exec(stderr)?.[1] ?? stderr.trim().split("\n").at(-1);
             problems.push(`${name} cannot be read: ${reason || `exit code ${exitCode}`}`);
         }
-        return { name, address: host.address, entries: exitCode === 0 ? parseEntries(stdout) : {} };
+        const { address, ipv6Address } = host;
+        return {
+            name,
+            address,
+            ...(ipv6Address && { ipv6Address }),
+            entries: exitCode === 0 ? parseEntries(stdout) : {},
+        };
     };
     const machines = await pMap(hosts, read, { concurrency: jump === undefined ? machinesAtOnce : 8 });
     throwAll("The key hosts", problems.sort());

@@ -1,6 +1,7 @@
 import { findMinor } from "../../../base/kubernetes";
 import { loadBalancer } from "../../../base/machinesInFront";
 import { apiServerPort } from "../../../base/ports";
+import { isDualStack } from "../../../base/subnet";
 import { lastValue } from "../../../config/kubeletFlags";
 import { compareVersions } from "../../../config/values/version";
 import { at, fieldsOf, itemsOf, textAt } from "./fields";
@@ -57,7 +58,7 @@ export function isReadable({ cluster, kubelet }: Seen): boolean {
 
 function clusterRefusals({ cluster, kubelet, kubeProxy, isOurs, machines, workloads }: Seen): string[] {
     const certificates = textAt(cluster, "certificatesDir").replace(/\/$/, "");
-    const [pods, services] = [textAt(cluster, "networking.podSubnet"), textAt(cluster, "networking.serviceSubnet")];
+    const pods = textAt(cluster, "networking.podSubnet");
     const [dns] = itemsOf(kubelet["clusterDNS"]).filter((each) => typeof each === "string");
     const expectedDns = kubeadmDnsAddress(cluster);
     return messagesOf([
@@ -70,7 +71,6 @@ function clusterRefusals({ cluster, kubelet, kubeProxy, isOurs, machines, worklo
             certificates !== "/etc/kubernetes/pki",
             `the certificates are in ${certificates}, not in /etc/kubernetes/pki ${kubespray}`,
         ],
-        [(pods + services).includes(":"), "dual stack and IPv6 are not supported"],
         [pods === "", "kubeadm-config has no networking.podSubnet; add the range that your pod network uses"],
         [kubeProxy?.["mode"] === "ipvs", `kube-proxy uses IPVS ${kubespray}; change its mode to nftables or iptables`],
         [
@@ -102,7 +102,11 @@ function nodeRefusals(seen: Seen, machine: SeenMachine): string[] {
     const wanted = textAt(seen.cluster, "kubernetesVersion");
     const versions = [textAt(node, "status.nodeInfo.kubeletVersion"), staticPod(machine, "kube-apiserver").tag];
     const other = versions.find((version) => version !== "" && version !== wanted);
+    const ipv6 = addressesOf(node).find((address) => address.includes(":"));
+    const hasIpv6 = isDualStack({ podSubnet: textAt(seen.cluster, "networking.podSubnet") });
     return messagesOf([
+        [hasIpv6 && ipv6 === undefined, "the Node has no IPv6 InternalIP; give the kubelet --node-ip=IPV4,IPV6"],
+        [hasIpv6 && ipv6 !== undefined && ipv6 !== machine.ipv6Address, `set ipv6Address: ${ipv6 ?? ""} in hosts`],
         [
             isControlPlane !== seen.controlPlanes.includes(machine),
             `wrong role; name it ${isControlPlane ? "control-plane" : "worker"}-N in hosts`,

@@ -9,6 +9,7 @@ import { at, type Fields, fieldsOf, flagsOf, itemsOf, textAt } from "./fields";
 export interface SeenMachine {
     readonly name: string;
     readonly address: string;
+    readonly ipv6Address?: string | undefined;
     /** The output of read-machine.sh: files by path, and facts by name. Holds private keys. */
     readonly entries: Readonly<Record<string, string>>;
 }

@@ -1,7 +1,8 @@
 import { platforms } from "../../../components/platforms/platforms";
-import { parseConfig, withRunningVersion } from "../../../config";
+import { parseConfig } from "../../../config";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 import { projectName } from "../../../config/projectName";
+import { withRunningDefaults } from "../../../config/runningDefaults";
 import { messageOf } from "../../../config/values/readers";
 import { chooseSource } from "../../setup/source";
 import { useToolchain } from "../../setup/toolchain";
@@ -11,6 +12,8 @@ import { readSummary, refuseMissingState } from "../../stack/missingState";
 import { configFlags, pulumiOutput } from "../../stack/pulumi";
 import { useInstalledPulumi } from "../../stack/pulumiHome";
 import type { Stack } from "../../stack/stack";
+import { parseState } from "../../stack/state";
+import { factsOfProgram } from "../../stack/summary";
 import { checkMirrors } from "../../../components/mirror/check";
 import { addFile, checksumsIn, isIntact } from "./fillFolder";
 import { architecturesOf, neededFiles, neededImages, usesFolder } from "../../../components/mirror/needs";
@@ -54,13 +57,13 @@ async function readConfig(stack: Stack): Promise<ClusterConfig> {
     }
     useBackend(stack);
     await ensureStack(stack, "find");
-    const { kubernetesVersion } = readSummary(stack, await pulumiOutput(stack, ["stack", "export"]));
+    const running = factsOfProgram(parseState(await pulumiOutput(stack, ["stack", "export"])).resources);
     const json = await pulumiOutput(stack, ["config", "--json", "--show-secrets", ...configFlags(stack)]);
     const given = JSON.parse(json) as Record<string, { value?: string }>;
     const prefix = `${projectName}:`;
     const own = Object.entries(given).filter(([key]) => key.startsWith(prefix));
     const values = Object.fromEntries(own.map(([key, { value = "" }]) => [key.slice(prefix.length), value]));
-    return parseConfig(platforms, stack.name, withRunningVersion(values, kubernetesVersion || undefined));
+    return parseConfig(platforms, stack.name, withRunningDefaults(values, running));
 }
 
 async function addFiles(config: ClusterConfig, { into, from, architectures }: Options): Promise<void> {

@@ -95,5 +95,6 @@ other_control_planes() {
     ! is_healthy kube-apiserver >/dev/null 2>&1
     return
   fi
-  grep --invert-match --line-regexp --fixed-strings "$ADDRESS" <<<"$addresses" || true
+  # A dual-stack node lists its IPv4 address first.
+  cut --delimiter ' ' --fields 1 <<<"$addresses" | grep --invert-match --line-regexp --fixed-strings "$ADDRESS" || true
 }

@@ -10,6 +10,7 @@ check_pod_network() {
   if [[ $CNI == flannel && ! -e /sys/module/vxlan ]] && ! modinfo vxlan >/dev/null 2>&1; then
     problem vxlan "the kernel has no VXLAN, which flannel needs; install the extra kernel modules (on Ubuntu, linux-modules-extra-$(uname -r))"
   fi
+  ! declare -F check_ipv6 >/dev/null || check_ipv6
   check_kernel_for_kube_proxy
   warn_of_loopback_resolver
 }

@@ -4,6 +4,7 @@ import { type Effect, effectOn } from "../../../config/effects";
 import { endpointParts } from "../../../config/rules/addresses";
 import { differs, type PlatformChanges, type PlatformFacts } from "../platformDefinition";
 import { type MachineIdentities, machineIdentities } from "./identity";
+import { dualStackHosts } from "./rules";
 
 /** Settings of the `hosts` platform, saved as a stack output so that the next `pulumi up` can detect changes. */
 export interface HostsFacts extends PlatformFacts, MachineIdentities {
@@ -11,6 +12,8 @@ export interface HostsFacts extends PlatformFacts, MachineIdentities {
     readonly loadBalancerHost?: string;
     /** The virtual IP, if there is one. */
     readonly virtualAddress?: string;
+    /** The IPv6 address of each node in a dual-stack cluster. */
+    readonly ipv6Addresses?: Readonly<Record<string, string>>;
 }
 
 export function hostsFacts(config: ClusterConfig): HostsFacts {
@@ -18,6 +21,7 @@ export function hostsFacts(config: ClusterConfig): HostsFacts {
     const balancer = config.hosts[loadBalancer];
     const own = balancer === undefined ? undefined : (virtualAddress ?? balancer.host ?? balancer.address);
     const front = balancer ?? config.hosts[admin];
+    const ipv6 = dualStackHosts(config).map(([name, host]) => [name, host.ipv6Address ?? ""] as const);
     return {
         // Users connect to `controlPlaneEndpoint` if it is set, and to the load balancer's own address otherwise.
         ...(own === undefined ? {} : { loadBalancerHost: endpoint === undefined ? own : endpointParts(endpoint).host }),
@@ -25,6 +29,7 @@ export function hostsFacts(config: ClusterConfig): HostsFacts {
         ...(front === undefined
             ? {}
             : { adminLogin: `${front.user}@${front.host ?? front.address}:${front.port ?? 22}` }),
+        ...(ipv6.length === 0 ? {} : { ipv6Addresses: Object.fromEntries(ipv6) }),
         ...machineIdentities(config),
     };
 }

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { isDualStack } from "../../../base/subnet";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 import { admin, loadBalancer, secondLoadBalancer } from "../../../base/machinesInFront";
 import type { HostSettings } from "./settings";
@@ -104,7 +105,17 @@ export function createHostsPlatform(
         }
         const claimedAs = machines?.[name]?.replace(/^\S+ /, "");
         const adoption = adopted.includes(name) ? (config.adoption ?? "manage") : undefined;
-        return { ...settings, name, role, pool, generation: generations[name] ?? 0, claimedAs, adoption };
+        const { ipv6Address = "", ...rest } = settings;
+        return {
+            ...rest,
+            ...(isDualStack(config) ? { ipv6Address } : {}),
+            name,
+            role,
+            pool,
+            generation: generations[name] ?? 0,
+            claimedAs,
+            adoption,
+        };
     };
     const balancer = hosts[loadBalancer];
     const forOperator =
@@ -288,6 +299,7 @@ class HostMachine extends pulumi.ComponentResource {
             isCleared: true,
             connection,
             address: pulumi.output(address),
+            ipv6Address: spec.ipv6Address,
             // Include `resource.id` only to create a Pulumi dependency. The machine's scripts then run after it is
             // reserved, and are deleted before it is wiped.
             identity: pulumi.all([resource?.id, identityText]).apply(([, text]) => text),

@@ -1,4 +1,6 @@
 import { IPv4 } from "ipaddr.js";
+import { isDualStack } from "../../../base/subnet";
+import { ipv6AddressProblem } from "../../../config/rules/dualStack";
 import { apiServerPort } from "../../../base/ports";
 import { endpointParts, portProblem } from "../../../config/rules/addresses";
 import { addressPoolRules } from "../../../config/rules/serving";
@@ -20,6 +22,12 @@ export function usedHosts(config: ClusterConfig): [string, HostSettings][] {
     return Object.entries(config.hosts).filter(([name]) => used.has(name));
 }
 
+/** The entries of `hosts` whose `ipv6Address` is used: the nodes of a dual-stack cluster. */
+export function dualStackHosts(config: ClusterConfig): [string, HostSettings][] {
+    const nodes = isDualStack(config) ? poolsOf(config).flatMap((pool) => pool.nodes) : [];
+    return Object.entries(config.hosts).filter(([name]) => nodes.includes(name));
+}
+
 function members(config: ClusterConfig): string[] {
     return [...etcdNames(config), ...poolsOf(config).flatMap(({ nodes }) => nodes)];
 }
@@ -33,6 +41,7 @@ export function hostRules(config: ClusterConfig): string[] {
         ...endpointRules(config),
         ...virtualAddressRules(config),
         ...Object.entries(config.hosts).flatMap(([name, host]) => hostProblems(config, name, host)),
+        ...ipv6Rules(config),
         ...duplicateProblems(config),
         ...addressPoolRules(config, {
             ...Object.fromEntries(Object.entries(config.hosts).map(([name, { address }]) => [name, address])),
@@ -158,6 +167,16 @@ function addressProblem(config: ClusterConfig, address: string): string | undefi
     return inside === undefined
         ? undefined
         : `${address} lies in ${inside} ${config[inside]}; choose subnets that do not overlap`;
+}
+
+function ipv6Rules(config: ClusterConfig): string[] {
+    return dualStackHosts(config).flatMap(([name, { ipv6Address }], index, all) => {
+        const [other] = all.slice(0, index).find(([, host]) => host.ipv6Address === ipv6Address) ?? [];
+        const problem =
+            ipv6AddressProblem(config, ipv6Address) ??
+            (other && `${ipv6Address ?? ""} is also the address of ${other}`);
+        return problem === undefined ? [] : [`hosts: ${name}: ipv6Address: ${problem}`];
+    });
 }
 
 /** Reports duplicate addresses and host keys: one machine listed twice, or machines cloned with their keys. */

@@ -12,11 +12,14 @@ import {
     word,
 } from "../../../config/values/readers";
 import { hostKeyOf, privateKey } from "../../../config/values/ssh";
+import { ipv6Address as readIpv6 } from "../../../config/values/subnets";
 
 /** An existing machine. */
 export interface HostSettings {
     /** IPv4 address at which the other machines reach this one. */
     readonly address: string;
+    /** IPv6 address of a node in a dual-stack cluster. */
+    readonly ipv6Address?: string;
     /** Name or address at which this computer reaches the machine. @default `address` */
     readonly host?: string;
     /** SSH port. @default 22 */
@@ -29,19 +32,28 @@ export interface HostSettings {
     readonly identity?: string;
 }
 
-const fields = ["address", "host", "port", "user", "hostKey", "identity"];
+const fields = ["address", "host", "port", "user", "hostKey", "identity", "ipv6Address"];
 /** An example entry of `hosts`, for error messages. */
 export const hostExample = "{address: 10.0.0.11, hostKey: ssh-ed25519 AAAA...}";
 
 /** Parses `hosts`: existing machines by their name in the cluster. */
 const hosts: Reader<Readonly<Record<string, HostSettings>>> = mapOf((value) => {
-    const { address, host, port, user, hostKey, identity = "" } = mapWith("a machine has", fields, value);
+    const {
+        address,
+        ipv6Address = "",
+        host,
+        port,
+        user,
+        hostKey,
+        identity = "",
+    } = mapWith("a machine has", fields, value);
     if (address === undefined || hostKey === undefined) {
         throw new Error(`${address === undefined ? "address" : "hostKey"} is missing; for example ${hostExample}`);
     }
     const server = readItem("identity", identity, word).replace(/\s+/g, " ");
     return {
         address: readItem("address", address, word),
+        ...(ipv6Address === "" ? {} : { ipv6Address: readItem("ipv6Address", ipv6Address, readIpv6) }),
         ...(host === undefined ? {} : { host: readItem("host", host, hostName) }),
         ...(port === undefined ? {} : { port: readItem("port", port, wholeNumber) }),
         user: user === undefined ? "root" : readItem("user", user, word),
@@ -54,7 +66,7 @@ const hosts: Reader<Readonly<Record<string, HostSettings>>> = mapOf((value) => {
 export const hostsKeys = {
     /**
      * The existing machines of platform `hosts` by name, each with `address` and `hostKey`, and optionally `host`,
-     * `port`, `user` and `identity`. See [hosts.md](hosts.md).
+     * `port`, `user`, `identity` and `ipv6Address`. See [hosts.md](hosts.md).
      */
     hosts: {
         type: "map",

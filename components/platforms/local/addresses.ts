@@ -1,3 +1,4 @@
+import { IPv6 } from "ipaddr.js";
 import { addressAt, parseSubnet, size } from "../../../base/subnet";
 
 const loadBalancer = 5;
@@ -27,6 +28,17 @@ export function localAddress(subnet: string, name: string, hosts: Hosts = {}): s
         throw new Error(`${name} is not the name of a local machine`);
     }
     return addressAt(parseSubnet(subnet), host);
+}
+
+/** The IPv6 network of a dual-stack cluster's machines: fd6b:172:30:1::/64 for 172.30.1.0/24. */
+export function localIpv6Subnet(subnet: string): string {
+    return `${localIpv6Address(subnet, "0.0.0.0")}/64`;
+}
+
+/** A machine's IPv6 address, which ends with the last two numbers of its IPv4 address. */
+export function localIpv6Address(subnet: string, address: string): string {
+    const [network, host] = [subnet.split(".").slice(0, 3), address.split(".").slice(2)];
+    return IPv6.parse(`fd6b:${network.join(":")}::${host.join(":")}`).toRFC5952String();
 }
 
 /** The individual (not virtual) IP address of a load balancer in a pair. */

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Creates or deletes a container that acts as a machine, with systemd, sshd and a sudo user. Runs on the operator's computer.
-: "${CLUSTER:?}" "${ADDRESS:?}" "${IMAGE:?}" "${PUBLISH?}"
+: "${CLUSTER:?}" "${ADDRESS:?}" "${IPV6_ADDRESS?}" "${IMAGE:?}" "${PUBLISH?}"
 : "${CPUS?}" "${MEMORY_MEBIBYTES?}" "${HOST_KEY:?}" "${AUTHORIZED_KEY:?}"
 
 container=$CLUSTER-$NODE
@@ -61,6 +61,10 @@ create_container() {
   for port in $PUBLISH; do
     flags+=(--publish "$port")
   done
+  if [[ -n $IPV6_ADDRESS ]]; then
+    flags+=(--ip6 "$IPV6_ADDRESS" --env "IPV6_ADDRESS=$IPV6_ADDRESS")
+    flags+=(--sysctl net.ipv6.conf.all.disable_ipv6=0 --sysctl net.ipv6.conf.default.disable_ipv6=0)
+  fi
   if [[ -n $CPUS ]]; then
     flags+=(--cpus "$CPUS")
   fi

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Creates or deletes the cluster's Docker networks, which have no egress. Runs on the operator's computer.
-: "${CLUSTER:?}" "${SUBNET:?}"
+: "${CLUSTER:?}" "${SUBNET:?}" "${IPV6_SUBNET?}"
 
 # Docker cannot publish ports on an internal network, so the load balancer also joins a second network, without masquerading.
 published=$CLUSTER-published
@@ -14,7 +14,7 @@ main() {
   phase "creating the network $SUBNET"
   docker info >/dev/null 2>&1 ||
     fail "the Docker daemon does not answer" "Docker is not installed, not running, or not accessible to this user" "run \`npm start\`, which sets up Docker"
-  create_network "$CLUSTER" --internal --subnet "$SUBNET"
+  create_network "$CLUSTER" --internal --subnet "$SUBNET" ${IPV6_SUBNET:+--ipv6 --subnet "$IPV6_SUBNET"}
   create_network "$published" --opt com.docker.network.bridge.enable_ip_masquerade=false
 }
 

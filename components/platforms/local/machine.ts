@@ -17,6 +17,7 @@ export interface LocalMachineSpec {
     readonly role: Role;
     readonly pool: string;
     readonly address: string;
+    readonly ipv6Address?: string | undefined;
     readonly size: MachineSize;
     /**
      * How often this machine has been replaced through the config key `replace`. A new value recreates the container.
@@ -69,6 +70,7 @@ export function containerOf(
             NODE: spec.name,
             CLUSTER: clusterName,
             ADDRESS: spec.address,
+            IPV6_ADDRESS: spec.ipv6Address ?? "",
             IMAGE: machineImage,
             PUBLISH: publish,
             CPUS: spec.size.cpus ?? "",
@@ -98,6 +100,7 @@ export function machineOf(
             ...way,
         },
         address: pulumi.output(spec.address),
+        ipv6Address: spec.ipv6Address,
         identity: container.stdout,
         resource: container,
     };

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
+import { isDualStack } from "../../../base/subnet";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 import { etcdNames } from "../../../config/rules/etcd";
 import { loadBalancer, secondLoadBalancer } from "../../../base/machinesInFront";
@@ -7,7 +8,7 @@ import { poolsOf } from "../../../config/pools";
 import { apiServerPort, ingressPorts } from "../../../base/ports";
 import { LocalScript } from "../../machine/localScript";
 import { Script } from "../../machine/script";
-import { localAddress, pairAddress } from "./addresses";
+import { localAddress, localIpv6Address, localIpv6Subnet, pairAddress } from "./addresses";
 import { LocalMachine, type LocalMachineArgs, type LocalMachineSpec } from "./machine";
 import type { Endpoint, IngressEndpoint, MachineRecords, Platform } from "../platform";
 import { knownHosts, type Machine, sshPort } from "../../machine/machine";
@@ -61,6 +62,7 @@ export function createLocalPlatform(
         nodes: [...etcd, ...nodes],
         clusterName: `${pulumi.getProject()}-${config.clusterName}`,
         subnet: config.localSubnet,
+        hasIpv6: isDualStack(config),
         apiPort: config.localApiPort,
         webPorts:
             config.ingress === "traefik" ? { http: config.localHttpPort, https: config.localHttpsPort } : undefined,
@@ -81,6 +83,8 @@ export interface LocalPlatformArgs {
     readonly nodes: readonly Spec[];
     /** CIDR of the machines' Docker network, which has no egress. */
     readonly subnet: string;
+    /** Whether the machines also get IPv6 addresses. @default false */
+    readonly hasIpv6?: boolean;
     /** Port on this computer's 127.0.0.1 that is forwarded to the load balancer's API port. */
     readonly apiPort: number;
     /**
@@ -125,11 +129,17 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
     constructor(name: string, args: LocalPlatformArgs, opts?: pulumi.ComponentResourceOptions) {
         super("kubeadm:platforms:Local", name, {}, opts);
 
+        const ipv6Subnet = args.hasIpv6 ? localIpv6Subnet(args.subnet) : "";
         const networkStep = new LocalScript(
             `${name}-network`,
             {
                 script: localNetwork,
-                values: { NODE: args.clusterName, CLUSTER: args.clusterName, SUBNET: args.subnet },
+                values: {
+                    NODE: args.clusterName,
+                    CLUSTER: args.clusterName,
+                    SUBNET: args.subnet,
+                    IPV6_SUBNET: ipv6Subnet,
+                },
                 triggers: [args.subnet],
             },
             { parent: this },
@@ -139,7 +149,16 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
         const dependsOn = [networkStep, args.data];
         const workers = new WorkerMachines(`${name}-workers`, { login, existingResources }, { parent: this });
         const machine = (spec: Spec, own: Partial<LocalMachineArgs> = {}): Machine => {
-            const all = { spec: { ...spec, origin }, publish: "", way: {}, login, clusterName, dependsOn, ...own };
+            const ipv6Address = args.hasIpv6 ? localIpv6Address(args.subnet, spec.address) : undefined;
+            const all = {
+                spec: { ...spec, ipv6Address, origin },
+                publish: "",
+                way: {},
+                login,
+                clusterName,
+                dependsOn,
+                ...own,
+            };
             return spec.role === "worker"
                 ? workers.add(`${name}-${spec.name}`, all)
                 : new LocalMachine(`${name}-${spec.name}`, all, { parent: this }).machine;

@@ -1,4 +1,5 @@
 import { IPv4 } from "ipaddr.js";
+import { overlappingIpv6 } from "../../../config/rules/dualStack";
 import { loadBalancer } from "../../../base/machinesInFront";
 import { apiServerPort } from "../../../base/ports";
 import { addressAt, parseSubnet } from "../../../base/subnet";
@@ -8,7 +9,7 @@ import { endpointParts, endpointRules, portRules } from "../../../config/rules/a
 import { cidrProblem, overlapping, subnetsContaining } from "../../../config/rules/network";
 import { addressPoolRules } from "../../../config/rules/serving";
 import { boundsOf } from "../../../config/values/addressRanges";
-import { localAddress, localPoolLimit, localWorkerLimit, reservedAddresses } from "./addresses";
+import { localAddress, localIpv6Subnet, localPoolLimit, localWorkerLimit, reservedAddresses } from "./addresses";
 
 const subnetExample = "172.30.0.0/24";
 
@@ -103,9 +104,11 @@ function sizeRules(config: ClusterConfig): string[] {
 
 function overlapRules(config: ClusterConfig): string[] {
     const { localSubnet } = config;
-    return overlapping(config, localSubnet).map(
-        (key) => `${key}: ${config[key]} overlaps localSubnet ${localSubnet}; choose subnets that do not overlap`,
-    );
+    const ipv6 = localIpv6Subnet(localSubnet);
+    return [
+        ...overlapping(config, localSubnet).map((key) => `${key}: ${config[key]} overlaps localSubnet ${localSubnet}`),
+        ...overlappingIpv6(config, ipv6).map((key) => `${key}: ${config[key]} overlaps the machines' network ${ipv6}`),
+    ].map((problem) => `${problem}; choose subnets that do not overlap`);
 }
 
 /** Checks that an explicit endpoint uses the load balancer's port, and either its address or a DNS name. */

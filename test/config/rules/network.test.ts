@@ -21,8 +21,8 @@ describe("the network", () => {
             title: "a subnet is IPv6",
             given: { podSubnet: "fd00::/56" },
             expected: [
-                'podSubnet: "fd00::/56" is IPv6 or dual-stack, which is not supported yet; ' +
-                    "use one IPv4 CIDR, for example 10.244.0.0/16",
+                'podSubnet: "fd00::/56" makes IPv6 the primary family, but nodes reach the API over IPv4; ' +
+                    "put an IPv4 CIDR first, for example 10.244.0.0/16,fd00::/56",
             ],
         },
         {
@@ -131,7 +131,7 @@ describe("the network", () => {
             expected: [
                 "controllerManagerExtraArgs: node-cidr-mask-size and node-cidr-mask-size-ipv4 are mutually exclusive; " +
                     "keep one of them",
-                "controllerManagerExtraArgs: node-cidr-mask-size-ipv6 is for IPv6 pods, which are not supported yet; " +
+                "controllerManagerExtraArgs: node-cidr-mask-size-ipv6 needs an IPv6 CIDR in podSubnet; " +
                     "use node-cidr-mask-size-ipv4",
             ],
         },

@@ -1,3 +1,4 @@
+import { localIpv6Address, localIpv6Subnet } from "../../../components/platforms/local/addresses";
 import { keyPair } from "../../support/keyPair";
 import { programScript } from "../../support/programScripts";
 import { run } from "./command";
@@ -5,6 +6,7 @@ import { run } from "./command";
 /** A machine as the key `hosts` names it. */
 export interface ExistingMachine {
     readonly address: string;
+    readonly ipv6Address?: string;
     readonly port?: number;
     readonly user: string;
     readonly hostKey: string;
@@ -27,6 +29,7 @@ export class ExistingMachines {
     constructor(
         readonly cluster: string,
         private readonly network: string,
+        private readonly hasIpv6 = false,
     ) {
         const { private: key, public: publicKey } = keyPair();
         this.key = key;
@@ -47,7 +50,13 @@ export class ExistingMachines {
         if (port !== undefined) {
             await this.on(number, `echo Port ${port} >/etc/ssh/sshd_config.d/port.conf && systemctl restart ssh`);
         }
-        return { address, ...(port === undefined ? {} : { port }), user: "admin", hostKey: hostKey.public };
+        return {
+            address,
+            ...this.ipv6Of(address),
+            ...(port === undefined ? {} : { port }),
+            user: "admin",
+            hostKey: hostKey.public,
+        };
     }
 
     /** Runs a script on a machine, not over SSH. */
@@ -73,7 +82,11 @@ export class ExistingMachines {
         await this.networkScript("delete");
     }
 
-    private container(number: number): string {
+    private ipv6Of(address: string): { ipv6Address?: string } {
+        return this.hasIpv6 ? { ipv6Address: localIpv6Address(`${this.network}.0/24`, address) } : {};
+    }
+
+    container(number: number): string {
         return `${this.cluster}-m${number}`;
     }
 
@@ -82,13 +95,14 @@ export class ExistingMachines {
             NODE: this.cluster,
             CLUSTER: this.cluster,
             SUBNET: `${this.network}.0/24`,
+            IPV6_SUBNET: this.hasIpv6 ? localIpv6Subnet(`${this.network}.0/24`) : "",
         });
         await run("bash", ["-s", "--", action], { input: script });
     }
 
     private machineScript(action: "create" | "delete", name: string, address: string, hostKey: string): Promise<void> {
         const keys = { hostKey, authorizedKey: this.publicKey };
-        return containerMachine(action, { name, cluster: this.cluster, address, ...keys });
+        return containerMachine(action, { name, cluster: this.cluster, address, ...this.ipv6Of(address), ...keys });
     }
 }
 
@@ -98,6 +112,7 @@ export interface ContainerMachine {
     /** Name of its network, and the beginning of the container's. */
     readonly cluster: string;
     readonly address: string;
+    readonly ipv6Address?: string;
     /** Its private host key. */
     readonly hostKey: string;
     /** The public key that opens it. */
@@ -107,12 +122,13 @@ export interface ContainerMachine {
 /** Makes a machine, or takes it away. */
 export async function containerMachine(
     action: "create" | "delete",
-    { name, cluster, address, hostKey, authorizedKey }: ContainerMachine,
+    { name, cluster, address, ipv6Address = "", hostKey, authorizedKey }: ContainerMachine,
 ): Promise<void> {
     const script = programScript("local-machine").render({
         NODE: name,
         CLUSTER: cluster,
         ADDRESS: address,
+        IPV6_ADDRESS: ipv6Address,
         IMAGE: "pulumi-kubeadm/machine:bookworm",
         PUBLISH: "",
         CPUS: "",

@@ -64,6 +64,7 @@ describe("local-machine.sh", () => {
                 NODE: "worker-1",
                 CLUSTER: "e2e",
                 ADDRESS: "172.30.0.21",
+                IPV6_ADDRESS: "",
                 IMAGE: "pulumi-kubeadm/machine:bookworm",
                 PUBLISH: "",
                 CPUS: "",

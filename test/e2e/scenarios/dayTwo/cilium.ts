@@ -1,42 +1,49 @@
 import assert from "node:assert/strict";
+import { join } from "node:path";
+import { flannelImages } from "../../../../base/software";
+import { dualStackSubnets } from "../../../support/dualStack";
 import { isSettled } from "../../support/change";
-import { ciliumStandIn } from "../../support/ciliumStandIn";
+import { project } from "../../support/cluster";
 import { newCluster } from "../../support/clusters";
 import { lines, run, waitFor } from "../../support/command";
 import { ExistingMachines } from "../../support/existingMachines";
 import { containerSettings, encrypted } from "../../support/hostSettings";
+import { assertPodTraffic } from "../../support/podTraffic";
+import { isHealthyWith } from "../../support/status";
 
-const machines = new ExistingMachines("existing-cilium-e2e", "172.31.210");
+const machines = new ExistingMachines("existing-cilium-e2e", "172.31.210", true);
+const ciliumValues = {
+    // The offline build has no Envoy.
+    l7Proxy: false,
+    envoy: { enabled: false },
+    // The default list of capabilities has SYS_RESOURCE, which these machines lack.
+    securityContext: { privileged: true },
+};
 const cluster = newCluster("e2e-cilium", {
     platform: "hosts",
     controlPlaneNodes: 1,
     workerNodes: 1,
     cni: "cilium",
+    ciliumValues,
+    ...dualStackSubnets,
     ...containerSettings,
     mirror: "file:///opt/both",
 });
+const hosts: Record<string, unknown> = {};
+const assertTraffic = () =>
+    assertPodTraffic(cluster, ["IPv4", "IPv6"], { server: "worker-1", client: "control-plane-1" });
+let built = "";
 
-describe("Cilium's chart, with stand-ins for its agents", () => {
-    before(async () => {
-        const folder =
-            process.env["E2E_CILIUM"] ?? assert.fail("E2E_CILIUM must name a folder with Helm and the chart");
+describe("Cilium", () => {
+    before(async function () {
+        this.timeout("60m");
+        await run(join(project, "offline", "build-addon.sh"), ["helm"]);
+        built = (await run(join(project, "offline", "build-cilium.sh"), [])).trim();
         await machines.start();
-        const hosts: Record<string, unknown> = {};
         for (const [name, number] of Object.entries({ "load-balancer": 5, "control-plane-1": 11, "worker-1": 21 })) {
-            hosts[name] = await machines.make(number);
-            await machines.on(
-                number,
-                "mkdir /opt/both; ln --symbolic /opt/mirror/{SHA256SUMS,dl.k8s.io,github.com,images} /opt/both",
-            );
+            await addMachine(name, number);
         }
-        for (const site of ["get.helm.sh", "helm.cilium.io"]) {
-            await run("docker", ["cp", `${folder}/${site}`, `${machines.cluster}-m5:/opt/both`]);
-        }
-        await machines.on(
-            5,
-            "cd /opt/both; { grep -v helm SHA256SUMS; sha256sum *helm*/*; } >sums; mv sums SHA256SUMS",
-        );
-        cluster.configure({ hosts, hostsKey: await encrypted(cluster, machines.key) });
+        cluster.configure({ hostsKey: await encrypted(cluster, machines.key) });
     });
 
     after(async () => {
@@ -44,23 +51,26 @@ describe("Cilium's chart, with stand-ins for its agents", () => {
         await machines.stop();
     });
 
-    it("is installed by the first up", async () => {
-        await Promise.all([cluster.start().succeeds(), standIn()]);
+    it("is installed by the first up, with a CronJob for Hubble's certificates", async () => {
+        await Promise.all([cluster.start().succeeds(), importImages(11), importImages(21)]);
 
         assert.equal(await setting("ipam"), "kubernetes");
         assert.equal((await agents()).length, 2);
+        assert.match(await kubectl("get cronjobs"), /hubble-generate-certs/);
         await isSettled(cluster);
     });
 
+    it("carries traffic between pods, to Services and to DNS, and enforces NetworkPolicies", assertTraffic);
+
     it("names a value that it does not take", async () => {
-        cluster.configure({ ciliumValues: { MTU: "large" } });
+        cluster.configure({ ciliumValues: { ...ciliumValues, MTU: "large" } });
 
         await assert.rejects(cluster.start().succeeds(), /MTU.*got string, want integer/);
     });
 
     it("restarts all agents for a value, also after Helm was killed", async () => {
         const before = await agents();
-        cluster.configure({ ciliumValues: { MTU: 1400 } });
+        cluster.configure({ ciliumValues: { ...ciliumValues, MTU: 1400 } });
         await Promise.all([assert.rejects(cluster.start().succeeds()), killHelm()]);
         assert.notEqual(await kubectl("get secrets --selector status=pending-upgrade --output name"), "");
 
@@ -74,24 +84,41 @@ describe("Cilium's chart, with stand-ins for its agents", () => {
     });
 
     it("forgets a value that is taken out", async () => {
-        cluster.configure({ ciliumValues: undefined });
+        cluster.configure({ ciliumValues });
 
         await cluster.start().succeeds();
 
         assert.equal(await setting("mtu"), "");
     });
+
+    it("carries the same traffic after the worker is replaced", async () => {
+        await addMachine("worker-1", 22);
+
+        await Promise.all([cluster.start().succeeds(), importImages(22)]);
+
+        await assertTraffic();
+        await isHealthyWith(cluster, ["control-plane-1"]);
+    });
 });
 
-async function standIn(): Promise<void> {
-    await waitFor("the chart", 600, () => kubectl("get daemonset cilium"));
+/** The machine's mirror is this computer's, plus the built chart. */
+async function addMachine(name: string, number: number): Promise<void> {
+    hosts[name] = await machines.make(number);
+    await run("docker", ["cp", built, `${machines.container(number)}:/var/cilium`]);
     await machines.on(
-        11,
-        `kubectl --kubeconfig /etc/kubernetes/admin.conf apply --filename - <<'END'\n${ciliumStandIn}\nEND`,
+        number,
+        `mkdir /opt/both; cd /opt/both
+        ln --symbolic /opt/mirror/{dl.k8s.io,github.com,get.helm.sh,images} /var/cilium/helm.cilium.io .
+        sha256sum helm.cilium.io/* | cat /opt/mirror/SHA256SUMS - >SHA256SUMS`,
     );
-    await waitFor("idle agents", 120, async () => {
-        await kubectl("delete pods --selector k8s-app=cilium --field-selector status.phase=Pending");
-        return kubectl("rollout status daemonset/cilium --timeout 15s");
-    });
+    cluster.configure({ hosts });
+}
+
+/** The machines cannot reach quay.io. The test pods use the shell in flannel's image. */
+async function importImages(number: number): Promise<void> {
+    const archives = `/var/cilium/images/quay.io/cilium/* /opt/mirror/images/${flannelImages[0]}.tar`;
+    await waitFor("the kubelet", 600, () => machines.on(number, "command -v kubelet"));
+    await machines.on(number, `for each in ${archives}; do ctr --namespace k8s.io images import "$each"; done`);
 }
 
 /** A webhook that does not answer holds Helm in the middle of its work. */

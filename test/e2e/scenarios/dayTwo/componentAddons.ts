@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
+import { dualStackSubnets } from "../../../support/dualStack";
 import { project as checkout } from "../../support/cluster";
 import { run, waitFor } from "../../support/command";
 import { containerSettings } from "../../support/hostSettings";
@@ -9,6 +10,7 @@ import { visit } from "../../support/visitors";
 const project = ownProject();
 const settings = {
     ...containerSettings,
+    ...dualStackSubnets,
     metricsServer: "none",
     hardened: true,
     ingress: "traefik",
@@ -19,11 +21,12 @@ const settings = {
     manifests: [{ name: "web", file: join(__dirname, "../../support/ordinaryApp.yaml"), wait: false }],
 };
 
-describe("the addons of a hardened component without workers", () => {
+describe("the addons of a hardened dual-stack component without workers", () => {
     before(async () => {
         await run(join(checkout, "offline", "build-addon.sh"), ["traefik", "gateway-api", "local-path", "metallb"]);
         await project.create("clusters.ts");
         await project.configure("machines", { shop: ["load-balancer", "control-plane-1"] });
+        await project.pulumi("config", "set", "ipv6Network", "fd6b:229::");
         await project.configure("settings", settings);
     });
 
@@ -36,6 +39,15 @@ describe("the addons of a hardened component without workers", () => {
             assert.equal(await waitFor(host, 120, () => visit(`http://${host}/`)), "hello");
         }
         await project.cli("kubectl", "rollout", "status", "deployment/store", "--timeout", "3m").succeeds();
+    });
+
+    it("run in pods with both families, on a node with the given addresses", async () => {
+        const path = "jsonpath={.items[0].status.hostIPs[*].ip} {.items[0].status.podIPs[*].ip}";
+        const flags = ["--field-selector", "status.phase=Running", "--output", path];
+
+        const addresses = await project.cli("kubectl", "get", "pods", ...flags).succeeds();
+
+        assert.match(addresses, /^172\.31\.229\.12 fd6b:229::12 10\.244\.\S+ fd00:10:244:\S+$/);
     });
 
     it("are checked by status and named by the review", async () => {

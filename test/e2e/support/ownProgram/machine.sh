@@ -4,9 +4,11 @@ set -o errexit -o nounset -o pipefail
 : "${CLUSTER:?}" "${NAME:?}" "${ADDRESS:?}" "${HOST_KEY:?}" "${AUTHORIZED_KEY:?}" "${MIRROR:?}"
 
 container=own-program-$CLUSTER-$NAME
+ipv6=()
+[[ -z ${IPV6_ADDRESS:-} ]] || ipv6=(--ip6 "$IPV6_ADDRESS" --env IPV6_ADDRESS --sysctl=net.ipv6.conf.{all,default}.disable_ipv6=0)
 docker rm --force --volumes "$container" >/dev/null 2>&1 || true
 docker run --detach --name "$container" --hostname "$NAME" --network own-program --ip "$ADDRESS" \
-  --restart unless-stopped \
+  --restart unless-stopped "${ipv6[@]}" \
   --env "ADDRESS=$ADDRESS" --cap-add ALL --cap-drop SYS_RESOURCE --cgroupns private --device /dev/kmsg \
   --device-cgroup-rule 'a *:* rwm' --security-opt seccomp=unconfined --security-opt apparmor=unconfined \
   --security-opt systempaths=unconfined --sysctl net.ipv4.ip_forward=1 --tmpfs /run --tmpfs /run/lock --tmpfs /tmp \

@@ -1,0 +1,44 @@
+#!/usr/bin/env bash
+# Preflight checks for a node of a dual-stack cluster.
+: "${ADDRESS:?}" "${IPV6_ADDRESS:?}" "${CNI:?}"
+
+check_ipv6() {
+  local scope
+  # kube-proxy reads `all`, and would silently serve only IPv4. The pod network's interfaces inherit `default`.
+  for scope in all default; do
+    if [[ $(ipv6_setting "$scope" disable_ipv6) != 0 ]]; then
+      problem ipv6 "IPv6 is disabled; set net.ipv6.conf.$scope.disable_ipv6=0 in /etc/sysctl.d, and boot without ipv6.disable=1"
+      return
+    fi
+  done
+  check_ipv6_address
+  check_router_advertisements
+}
+
+check_ipv6_address() {
+  local interface
+  if ! wait_for 30 "the address $IPV6_ADDRESS" interface_of -6 "$IPV6_ADDRESS"; then
+    problem ipv6-address "no interface has $IPV6_ADDRESS; configure it on the machine, or correct ipv6Address"
+    return
+  fi
+  interface=$(interface_of -6 "$IPV6_ADDRESS")
+  [[ $CNI != flannel || $interface == "$(interface_of -4 "$ADDRESS")" ]] ||
+    problem ipv6-address "$IPV6_ADDRESS is on $interface, but $ADDRESS is not; flannel needs both on one interface"
+}
+
+# With accept_ra=1, the kernel drops an advertised default route as soon as forwarding is enabled.
+check_router_advertisements() {
+  local interface
+  for interface in $(ip -6 route show default proto ra | sed --quiet 's/.* dev \([^ ]*\).*/\1/p'); do
+    [[ $(ipv6_setting "$interface" accept_ra) != 1 ]] ||
+      problem ipv6-route "forwarding would remove the IPv6 default route; set net.ipv6.conf.${interface//.//}.accept_ra=2 in /etc/sysctl.d"
+  done
+}
+
+ipv6_setting() {
+  cat "/proc/sys/net/ipv6/conf/$1/$2" 2>/dev/null || true
+}
+
+interface_of() {
+  ip "$1" -oneline address show to "$2" | awk 'NR == 1 {print $2} END {exit NR == 0}'
+}

@@ -1,0 +1,24 @@
+import { knownCharts } from "../base/cilium";
+import { isGiven } from "./readKeys";
+
+/** The part of the stack output `facts` that determines defaults. */
+export interface Running {
+    readonly kubernetesVersion?: string | undefined;
+    readonly ciliumVersion?: string | undefined;
+    readonly hubbleRenewal?: boolean | undefined;
+}
+
+/** Fills in keys whose defaults differ between releases, so that leaving one out never changes a running cluster. */
+export function withRunningDefaults(
+    texts: Readonly<Record<string, string>>,
+    { kubernetesVersion, ciliumVersion, hubbleRenewal = false }: Running = {},
+): Readonly<Record<string, string>> {
+    const hasCilium = ciliumVersion !== undefined && /cilium/i.test(texts["cni"] ?? "");
+    const chart = knownCharts.find(({ version }) => hasCilium && version === ciliumVersion);
+    const running = {
+        ...(kubernetesVersion ? { kubernetesVersion } : {}),
+        ...(hasCilium ? { hubbleRenewal: String(hubbleRenewal) } : {}),
+        ...(chart && { ciliumChart: `${chart.version}@sha256:${chart.sha256}` }),
+    };
+    return { ...texts, ...Object.fromEntries(Object.entries(running).filter(([key]) => !isGiven(texts[key]))) };
+}

@@ -1,0 +1,17 @@
+import { IPv6 } from "ipaddr.js";
+import { type Json, textList, word } from "./readers";
+
+/** Parses one CIDR, or several as a list or separated by commas. Returns them as kubeadm writes them: "IPv4,IPv6". */
+export function subnets(value: Json): string {
+    return textList(typeof value === "object" ? value : word(value))
+        .flatMap((each) => each.split(/\s+/))
+        .filter((cidr) => cidr !== "")
+        .map((cidr) => cidr.replace(/^[^/]+/, ipv6Address))
+        .join(",");
+}
+
+/** Parses an IPv6 address into the notation that Kubernetes reports. Other text is left for a rule to refuse. */
+export function ipv6Address(value: Json): string {
+    const given = word(value);
+    return IPv6.isValid(given) ? IPv6.parse(given).toRFC5952String() : given;
+}
