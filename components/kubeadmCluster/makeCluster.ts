@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { userReleases } from "../addons/releases/userReleases";
 import { advise, adviseOfMirrors, announceEffects } from "../changes/announce";
@@ -8,6 +9,7 @@ import { keyVersionOf } from "../changes/encryption";
 import { nameInUrn, type Resources } from "../changes/lastOutputs";
 import { planUpdate } from "../changes/planUpdate";
 import type { LastOutputs } from "../changes/remembered";
+import { neverRestored } from "../changes/restores";
 import { type ClusterAccess, clusterAccess } from "../cluster/access";
 import { Cluster } from "../cluster/cluster";
 import { clusterDataMarker } from "../cluster/restore";
@@ -131,7 +133,10 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
         opts,
     );
     const isWhole = pulumi.output(isWholeUpdate(record, steps.allRan, within?.parent));
-    const completed = { ...after, admissions: cluster.admissions, serial, keys: fingerprints, confirmed };
+    // A preview prints all of `facts`, so omit the default that `parseFacts` fills in.
+    const { restore, ...rest } = after;
+    const saved = isDeepStrictEqual(restore, neverRestored) ? rest : after;
+    const completed = { ...saved, admissions: cluster.admissions, serial, keys: fingerprints, confirmed };
     const key = cluster.etcdSnapshotsKey ?? last.etcdSnapshotsKey;
     return {
         cluster,

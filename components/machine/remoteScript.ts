@@ -45,6 +45,8 @@ export class RemoteScript extends remote.Command {
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
         const stdin = pulumi.secret(stdinOf(args));
         const followed = args.follows === undefined ? [] : [args.follows];
+        // A preview prints one line for a secret list. With `hideDiffs` it would print all other inputs instead.
+        const triggers = [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== "");
         super(
             name,
             {
@@ -53,16 +55,18 @@ export class RemoteScript extends remote.Command {
                 update: args.onUpdate === "run" ? commandLine("update", args.limitSeconds) : nothing,
                 ...(args.onDelete === "run" ? { delete: commandLine("delete", args.limitSeconds) } : {}),
                 stdin,
-                triggers: [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== ""),
+                triggers: followed.length === 0 ? triggers : pulumi.secret(triggers),
                 addPreviousOutputInEnv: false,
             },
             pulumi.mergeOptions(opts, {
                 dependsOn: followed,
-                ...(followed.length === 0 ? {} : { hideDiffs: ["triggers"] }),
                 // Replace the step instead of updating it. After a failed update the Pulumi state would keep the old
                 // values, so reverting the change would not rerun the script. After a failed replacement the step is
                 // missing from the state, so it always reruns.
-                replaceOnChanges: replacesOnChange ? ["stdin"] : [],
+                replaceOnChanges: [
+                    ...(replacesOnChange ? ["stdin"] : []),
+                    ...(followed.length === 0 ? [] : ["triggers"]),
+                ],
                 deleteBeforeReplace: replacesOnChange || args.surges !== true,
                 // The script has its own timeout. Pulumi's timeout only covers a machine that never responds.
                 customTimeouts: limits(args.limitSeconds + 60),

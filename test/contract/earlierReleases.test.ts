@@ -15,7 +15,7 @@ const releases = [
 /** Resources of a worker that the pool's rollout has superseded. Deleting them runs nothing. */
 const superseded = /^worker-\d-(prepare|drain|settle|membership|token|kubelet(-key|-request)?)$/;
 /** Steps that are replaced in order to run again. */
-const rerun = ["dev-dns", "worker-rollout"];
+const rerun = ["dev-dns", "worker-rollout", ...[1, 2, 3].map((number) => `control-plane-${number}-membership`)];
 
 for (const { commit, gains, updates = "worker-1-admit" } of releases) {
     describe(`a stack of commit ${commit}`, () => {

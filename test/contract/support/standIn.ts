@@ -36,7 +36,9 @@ class StandIn implements pulumi.provider.Provider {
             (key) => !key.startsWith("__") && JSON.stringify(olds[key]) !== JSON.stringify(news[key]),
         );
         const replaces = changed.filter((key) => forcesNew[typeOf(urn)]?.includes(key));
-        if (replaces.length === 0 && existsSync(join(folder, "replace-on-changes"))) {
+        // A membership step lists its triggers in `replaceOnChanges`.
+        const engineDecides = replaces.length === 0 || urn.endsWith("-membership");
+        if (engineDecides && existsSync(join(folder, "replace-on-changes"))) {
             // Without a verdict the engine compares the inputs itself, and so learns which of them changed.
             return Promise.resolve({});
         }
