@@ -41,13 +41,13 @@ config:
     description: Workers to remove from the cluster, by name; for example [worker-2]
     default: []
   replace:
-    description: "Machines to replace: a node, an etcd member, load-balancer, admin or bastion; for example [control-plane-1]"
+    description: "Machines to replace: a node, an etcd member, a load balancer, admin or bastion; for example [control-plane-1]"
     default: []
   deletionProtection:
     description: Refuses to destroy the cluster, and requires confirmDeletion for edits that lose data; for example true
     default: false
   confirmDeletion:
-    description: Names of the pools, nodes or cluster that may be deleted despite deletionProtection; for example [worker-2]
+    description: Names that confirm a refused loss of data, such as that of a pool, a node or a key; for example [worker-2]
     default: []
   workerMaxUnavailable:
     description: How many nodes of the pool worker may be unavailable at a time; percentages are rounded up; for example 25%

@@ -47,7 +47,7 @@ export interface KubeadmClusterArgs {
      */
     workerPools?: pulumi.Input<Record<string, any>>;
     /**
-     * Machines to replace: a node, an etcd member, `load-balancer`, `admin` or `bastion`. Adding a name replaces
+     * Machines to replace: a node, an etcd member, a load balancer, `admin` or `bastion`. Adding a name replaces
      * that machine once. This works only after the cluster's first `pulumi up` has completed.
      */
     replace?: pulumi.Input<pulumi.Input<string>[]>;
@@ -57,7 +57,7 @@ export interface KubeadmClusterArgs {
      */
     deletionProtection?: pulumi.Input<boolean>;
     /**
-     * Names of the pools, nodes or cluster that may be deleted despite `deletionProtection`. Each entry allows one
+     * Names that confirm a refused loss of data, such as that of a pool, a node or a key. Each entry allows one
      * deletion.
      */
     confirmDeletion?: pulumi.Input<pulumi.Input<string>[]>;

@@ -107,7 +107,7 @@ export const clusterKeys = {
      */
     withoutNodes: { type: "list of nodes", read: textList, default: [], example: "[worker-2]" },
     /**
-     * Machines to replace: a node, an etcd member, `load-balancer`, `admin` or `bastion`. Adding a name replaces that
+     * Machines to replace: a node, an etcd member, a load balancer, `admin` or `bastion`. Adding a name replaces that
      * machine once. This works only after the cluster's first `pulumi up` has completed.
      */
     replace: { type: "list of nodes", read: textList, default: [], example: "[control-plane-1]" },
@@ -117,8 +117,8 @@ export const clusterKeys = {
      */
     deletionProtection: { type: "boolean", read: trueOrFalse, default: false, example: "true" },
     /**
-     * Names of the pools, nodes or cluster that may be deleted despite `deletionProtection`. Each entry allows one
-     * deletion.
+     * Names that confirm a refused loss of data, such as that of a pool, a node or a key. Each entry allows one
+     * deletion. See [protection](tasks/protection.md).
      */
     confirmDeletion: { type: "list of text", read: textList, default: [], example: "[worker-2]" },
     /** How many nodes of the pool `worker` may be unavailable at a time; percentages are rounded up. */
