@@ -65,7 +65,7 @@ function subnetProblem(config: ClusterConfig, key: SubnetKey, platform: Platform
         return `"${cidr}" is a reserved range (${address.range()}); use for example ${examples[key]}`;
     }
     const network = `${IPv6.networkAddressFromCIDR(cidr).toRFC5952String()}/${prefix}`;
-    if (network !== cidr) {
+    if (network !== `${address.toRFC5952String()}/${prefix}`) {
         return `"${cidr}" is not the first address of its network; write ${network}`;
     }
     if (key === "serviceSubnet") {

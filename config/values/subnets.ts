@@ -1,12 +1,14 @@
 import { IPv6 } from "ipaddr.js";
 import { type Json, textList, word } from "./readers";
 
-/** Parses one CIDR, or several as a list or separated by commas. Returns them as kubeadm writes them: "IPv4,IPv6". */
+/**
+ * Parses one CIDR, or several as a list or separated by commas, into "IPv4,IPv6". Each keeps its spelling, which must
+ * match the kubeadm-config of an adopted cluster.
+ */
 export function subnets(value: Json): string {
     return textList(typeof value === "object" ? value : word(value))
         .flatMap((each) => each.split(/\s+/))
         .filter((cidr) => cidr !== "")
-        .map((cidr) => cidr.replace(/^[^/]+/, ipv6Address))
         .join(",");
 }
 

@@ -129,6 +129,7 @@ describe("the scripts of the program", () => {
             "keeps-its-name.sh",
             "convert-node.sh",
             "rotate-keys.sh",
+            "ipv6.sh",
             ...scriptFiles().flat(),
         ]);
 

@@ -19,7 +19,7 @@ describe("dual stack", () => {
     for (const podSubnet of [
         "10.244.0.0/16, fd00:10:244::/56",
         "10.244.0.0/16 fd00:10:244::/56\n",
-        "10.244.0.0/16,FD00:0010:0244:0::/56,",
+        "10.244.0.0/16,fd00:10:244::/56,",
         ["10.244.0.0/16", "fd00:10:244::/56"],
     ]) {
         it(`reads ${JSON.stringify(podSubnet)}`, () => {
@@ -29,6 +29,8 @@ describe("dual stack", () => {
 
     const cases: [Given, RegExp][] = [
         [{ ...pods("fd00:1::/64"), ...mask("-ipv6", 80) }, /^$/],
+        [pods("2001:db8:42:0::/56"), /^$/],
+        [pods("FD00:0010:0244::/56"), /^$/],
         [onHosts("FD00::21"), /^$/],
         [{ podSubnet: "fd00:10:244::/56,10.244.0.0/16" }, /put an IPv4 CIDR first/],
         [{ serviceSubnet: "10.96.0.0/12" }, /^serviceSubnet: .* has no IPv6 CIDR/],

@@ -165,7 +165,7 @@ describe("machines that are there", () => {
             title: "a field is unknown",
             given: changed({ name: "w1" }),
             expected: [
-                'hosts: worker-1: "name" is not known; a machine has address, host, port, user, hostKey, identity',
+                'hosts: worker-1: "name" is not known; a machine has address, host, port, user, hostKey, identity, ipv6Address',
             ],
         },
         {

@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { dualStackSubnets } from "../../../support/dualStack";
 import { project as checkout } from "../../support/cluster";
 import { run, waitFor } from "../../support/command";
 import { containerSettings } from "../../support/hostSettings";
@@ -10,7 +9,9 @@ import { visit } from "../../support/visitors";
 const project = ownProject();
 const settings = {
     ...containerSettings,
-    ...dualStackSubnets,
+    // Not in the canonical notation, like the example in kubeadm's guide.
+    podSubnet: "10.244.0.0/16,FD00:10:244:0::/56",
+    serviceSubnet: "10.96.0.0/12,fd00:10:96:0::/112",
     metricsServer: "none",
     hardened: true,
     ingress: "traefik",
