@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { execaSync } from "execa";
 
@@ -18,7 +18,10 @@ export interface Scenario {
 /** The scenarios of the working tree in the current folder, including uncommitted changes. */
 export function readScenarios(): Scenario[] {
     const { stdout } = execaSync("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"]);
-    const files = stdout.split("\0").filter(existsSync).sort();
+    const files = stdout
+        .split("\0")
+        .filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile())
+        .sort();
     const common = createHash("sha256");
     for (const file of files.filter(affectsAllScenarios)) {
         common.update(`\0${file}\0`).update(readFileSync(file));
