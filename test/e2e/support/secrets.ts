@@ -25,12 +25,15 @@ function secretTexts(value: unknown, isSecret = false): string[] {
         const plain = fields.get("plaintext");
         return secretTexts(typeof plain === "string" ? JSON.parse(plain) : fields.get("value"), true);
     }
-    // Of a connection, which is secret as a whole, only the key is one.
     return [...fields].flatMap(([key, each]) => (isPublic(key) ? [] : secretTexts(each, isSecret)));
 }
 
+/**
+ * Public values that the state marks as secret. A connection is marked as a whole, because of its private key.
+ * Triggers are IDs of machines and steps, marked only to shorten the preview.
+ */
 function isPublic(key: string): boolean {
-    return key === "host" || key === "hostKey" || key === "user";
+    return ["host", "hostKey", "user", "triggers"].includes(key);
 }
 
 /** A script or a kubeconfig is secret for the keys in it; a value of one line for itself. */
