@@ -71,7 +71,7 @@ export const kubernetesMinors: Readonly<Record<string, KubernetesMinor>> = {
     },
 };
 
-/** The record for a version such as `1.37.1` or `v1.37.1`; undefined if its minor is not supported. */
+/** The `kubernetesMinors` entry for a version such as `1.37.1` or `v1.37.1`; undefined if unsupported. */
 export function findMinor(version: string): KubernetesMinor | undefined {
     return kubernetesMinors[minorOf(version)];
 }

@@ -6,7 +6,7 @@ export const haproxyStatisticsPort = 8404;
 export const haproxyHealthPath = "/health";
 /** The ports on which the load balancers accept the traffic of applications. */
 export const ingressPorts = { http: 80, https: 443 } as const;
-/** Traefik's node ports. They are in the band that Kubernetes assigns last. */
+/** Traefik's node ports. They are in the static band of the NodePort range, which Kubernetes auto-assigns last. */
 export const ingressNodePorts = { http: 30070, https: 30071, health: 30072 } as const;
 /** Health check path on Traefik's health port. Returns 503 while the pod shuts down. */
 export const ingressHealthPath = "/ping";

@@ -1,4 +1,4 @@
-/** The type of a component whose only input is a document that several nodes share. */
+/** The type of a Pulumi component whose only input is a configuration document that several nodes share. */
 export const documentType = "kubeadm:index:Document";
 
 /** Each shared document's input key and component name. All of them apply to the control planes. */

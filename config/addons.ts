@@ -45,8 +45,8 @@ export function traefikOf(config: AddonConfig): TraefikSettings | undefined {
 }
 
 /**
- * The user's entries in the order of installation: manifests, then charts, each postponed until its `after` is met.
- * Entries that wait for each other are left out.
+ * The user's manifests, then charts, in installation order. An entry is moved behind those named in its `after` field.
+ * Entries blocked by a dependency cycle are omitted.
  */
 export function orderedEntries({ manifests = [], charts = [] }: AddonConfig): AddonEntry[] {
     const order = (waiting: readonly AddonEntry[]): AddonEntry[] => {
@@ -62,7 +62,7 @@ export function addonDownloads(config: AddonConfig): string[] {
     return [...((config.charts ?? []).length > 0 ? helmDownloads : []), ...fileDownloads(files)];
 }
 
-/** The images of the built-in addons, and those that entries list. */
+/** The images of the built-in addons, and those listed in the user's `charts` and `manifests`. */
 export function addonImages(config: AddonConfig): string[] {
     return [...new Set(softwareOf(config).flatMap(({ images }) => images))];
 }
@@ -92,7 +92,7 @@ export function ingressNodes(config: ClusterConfig): string[] {
     );
 }
 
-/** How many nodes can run Traefik at the least. Each runs at most one replica. */
+/** How many nodes can run Traefik (one replica each), with autoscaling pools at their minimum size. */
 export function ingressCapacity(config: ClusterConfig): number {
     const pools = autoscalingPools(config).filter(({ taints }) => acceptsPods(taints));
     return pools.reduce((sum, { min }) => sum + min, ingressNodes(config).length);

@@ -1,14 +1,17 @@
 import { knownCharts } from "../base/cilium";
 import { isGiven } from "./readKeys";
 
-/** The part of the stack output `facts` that determines defaults. */
+/** The running cluster's settings that serve as defaults, read from the stack output `facts`. */
 export interface Running {
     readonly kubernetesVersion?: string | undefined;
     readonly ciliumVersion?: string | undefined;
     readonly hubbleRenewal?: boolean | undefined;
 }
 
-/** Fills in keys whose defaults differ between releases, so that leaving one out never changes a running cluster. */
+/**
+ * Uses the running cluster's values for unset keys whose defaults differ between pulumi-kubeadm releases, so that a new
+ * default never changes an existing cluster.
+ */
 export function withRunningDefaults(
     texts: Readonly<Record<string, string>>,
     { kubernetesVersion, ciliumVersion, hubbleRenewal = false }: Running = {},

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Usage: add-kubernetes.sh VERSION
-# Adds a Kubernetes version: its Go modules and, for a new minor, its record and tables. Resumes if it is run again.
+# Adds a Kubernetes version: its Go modules and, for a new minor, its entry in base/kubernetes.ts and its validation
+# tables. Run it again to resume after a failure.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
@@ -16,7 +17,7 @@ main() {
   offline/add-module.sh coredns "${coredns#coredns-}"
   offline/add-module.sh kubernetes "$version"
   echo "$parts" >"$modules/kubernetes-$version/parts"
-  # Patch releases share the tables of their minor. The first release may differ from its candidates.
+  # Patch releases share their minor's tables. Regenerate them for 1.N.0, which may differ from its release candidates.
   if [[ $version =~ ^1\.[0-9]+\.0 || ! -e config/tables/generated/${version%.*}.json ]]; then
     offline/generate-settings.sh "$version"
   fi

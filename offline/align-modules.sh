@@ -22,7 +22,8 @@ main() {
   done
 }
 
-# raise MODULE FLAGS: -e, because tests of dependencies need modules that the proxy refuses.
+# raise MODULE FLAGS: upgrades requirements with these `go mod edit` flags. `tidy -e` ignores errors, because the tests
+# of dependencies import modules that the Go proxy does not serve.
 raise() (
   cd "$1"
   # shellcheck disable=SC2086 # a flag for each word
@@ -30,7 +31,7 @@ raise() (
   go mod tidy -e
 )
 
-# Prints "MODULE PATH@VERSION" for each requirement that another module has in this newer version.
+# Prints "MODULE PATH@VERSION" for each outdated requirement. VERSION is the newer one that another module requires.
 older_requirements() {
   lines_of require |
     awk 'FILENAME != "-" { ignored[$1]; next } !($1 in ignored)' ../unaligned.txt - |

@@ -22,7 +22,7 @@ main() {
   printf '%s\n' "$MIRROR"
 }
 
-# key_of NAME: changes with the addon's module and with how it is packaged.
+# key_of NAME: prints the addon's cache key, a hash of its go.mod and the packaging scripts.
 key_of() {
   {
     find "$modules" -path "$modules/$1-*/go.mod" -exec cat {} +
@@ -50,7 +50,7 @@ build() {
   done
   wait_for_steps
   for name in "$@"; do
-    # Another run may have published it while this one waited for the lock.
+    # Another run may have published this addon while this run waited for the lock.
     paths=$(pending_paths "$name")
     [[ -n $paths ]] || continue
     key=$(key_of "$name")
@@ -59,11 +59,11 @@ build() {
     wait_for_steps
     publish_mirror "addon-$name" "$arch" "built $key" "$products/addon-$name-$key"
     [[ $name != traefik ]] || say "warning: the offline image $traefik_image contains Traefik $traefik, which lacks" \
-      "security fixes. Use it only for tests. A start with --online replaces it in the mirror."
+      "security fixes. Use it only for tests. To replace it in the mirror, run npm start -- --online."
   done
 }
 
-# package NAME PATHS: leaves exactly these paths in the current folder.
+# package NAME PATHS: packages the addon in the current folder, and keeps only the files in PATHS.
 package() {
   local path
   mkdir all

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds the conformance suite of a Kubernetes version; the last line is its folder. images/ there stands in for the images
-# that the suite would pull: their programs, on a root of this computer's own distribution.
+# Builds the conformance suite of a Kubernetes version, and prints its folder. The subfolder images/ holds substitutes
+# for the images that the suite would pull, based on this computer's Linux distribution.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
@@ -13,7 +13,7 @@ packages=bash,bind9-dnsutils,busybox,curl,iproute2,libc-bin,netbase,netcat-openb
 
 main() {
   local programs suite
-  [[ -d $module ]] || fail "the suite of Kubernetes $kubernetes cannot be built here; offline/README.md says how to add a version"
+  [[ -d $module ]] || fail "the conformance suite of Kubernetes $kubernetes cannot be built offline; offline/README.md says how to add a version"
   ensure_go
   programs=$products/conformance-$({ sums_of "$module" && declare -f compile_suite; } | sha256sum | head --bytes 12)
   suite=$products/images-conformance-$(cat "$0" "$here/images.sh" - <<<"$programs" | sha256sum | head --bytes 12)
@@ -65,7 +65,7 @@ make_images() {
   (IFS=, && printf '[%s]\n' "${entries[*]}") >manifest.json
 }
 
-# What all images share. Specs ask for the user 1000 and its group 50000.
+# Builds the root file system that all images share. The tests expect user 1000 to be a member of group 50000.
 make_root() {
   local applet
   extract_packages "$packages"
@@ -85,7 +85,8 @@ make_root() {
   echo 'hosts: files dns' >etc/nsswitch.conf
 }
 
-# add_image FIELDS: the image $name. Specs tell images apart by their ids, and by the picture that data.json names.
+# add_image FIELDS: adds the image $name. Each image gets its own data.json, because the tests tell images apart by
+# image ID and by the .jpg name in that file.
 add_image() {
   local short=${name##*/}
   mkdir -p own

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds Gateway API's conformance suite, and prints its folder. images/ there has the image of the suite's echo server.
+# Builds Gateway API's conformance suite, and prints its folder. The subfolder images/ holds the echo server image.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"

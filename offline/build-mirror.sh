@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Adds what one Kubernetes version needs to the mirror, from Go modules and distribution packages; the last line is its folder.
+# Builds the files and images of one Kubernetes version from Go modules and distribution packages, and adds them to the
+# mirror. Prints the mirror's folder.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
@@ -17,7 +18,7 @@ strip="-s -w"
 main() {
   local etcd coredns etcd_tag shared key shared_key arch
   [[ -f $modules/kubernetes-$kubernetes/parts ]] ||
-    fail "Kubernetes $kubernetes cannot be built here; there is $(cd "$modules" && echo kubernetes-*)." \
+    fail "Kubernetes $kubernetes cannot be built offline; available: $(cd "$modules" && echo kubernetes-*)." \
       "offline/README.md says how to add one."
   read -r etcd coredns etcd_tag <"$modules/kubernetes-$kubernetes/parts"
   ensure_go
@@ -32,7 +33,7 @@ main() {
   printf '%s\n' "$MIRROR"
 }
 
-# key_of MODULE...: changes with the modules and with what is made of them.
+# key_of MODULE...: prints a cache key, a hash of the modules and the build scripts.
 key_of() {
   {
     sums_of "${@/#/$modules/}"
@@ -40,7 +41,7 @@ key_of() {
   } | sha256sum | head --bytes 12
 }
 
-# What versions share is published first, so the mark of a version says that the mirror has all that this version needs.
+# Publishes the files shared by all versions first, so that a version is marked complete only once all its files exist.
 build() {
   local with_shared=false base made
   begin_steps
@@ -65,7 +66,7 @@ build() {
 
 compile_kubernetes() {
   go_step "kubernetes $kubernetes" "kubernetes-$kubernetes" -ldflags "$strip$(version_flags "$kubernetes")" tool
-  # One job: what the others share with Kubernetes is compiled by then.
+  # Wait for the Kubernetes build (step_jobs=1), so that later steps reuse its compiled packages.
   step_jobs=1 go_step "${etcd/-/ }" "$etcd" -ldflags "$strip" tool
   go_step "${coredns/-/ }" "$coredns" -ldflags "$strip" .
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds the Pulumi CLI and its plugins from Go modules. The last line is the folder of the CLI; beside it is `plugins`,
-# laid out as the CLI keeps them.
+# Builds the Pulumi CLI and its plugins from Go modules, and prints the CLI's folder. The sibling folder `plugins` has
+# the layout of Pulumi's plugin cache.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
@@ -26,7 +26,7 @@ build() {
   begin_steps
   go_step "Pulumi ${version#v}" pulumi \
     -ldflags "$strip -X github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=$version" tool
-  # One job: what the others share with the CLI is compiled by then.
+  # Wait for the CLI build (step_jobs=1), so that later steps reuse its compiled packages.
   step_jobs=1 go_step "language host for Node" language-nodejs -ldflags "$strip" tool
   go_step "tls and random plugins" providers -ldflags "$strip" \
     ./pulumi-resource-tls ./pulumi-resource-random
@@ -36,7 +36,7 @@ build() {
   lay_out "$bin"
 }
 
-# Each plugin goes by the version of its npm package, which is the one that the program asks for.
+# Prints each plugin's name and the version of its npm package, which is the plugin version that Pulumi looks for.
 plugin_versions() {
   sed -n 's#^ *"@pulumi/\(command\|random\|tls\)": "\(.*\)",#\1 \2#p' "$modules/../../package.json"
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sourced by the builds: a step that takes one program from a pinned package of conda-forge.
+# Sourced by the builds: a step that extracts one program from a pinned conda-forge package.
 # shellcheck disable=SC2154 # Variables of go.sh and of the build.
 
 # conda_step PROGRAM PACKAGE=VERSION=BUILD SHA256: product_of[PROGRAM] is then the folder of the program.

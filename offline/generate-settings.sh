@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Regenerates config/tables/generated and the verdicts of the differential test, for the given Kubernetes versions.
-# The default is the newest module of each minor.
+# Regenerates config/tables/generated for the given Kubernetes versions, and records which settings the real components
+# accept, for the tests in test/config/upstream. Defaults to the newest version of each minor in modules/.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"

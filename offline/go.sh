@@ -18,8 +18,8 @@ ensure_go() {
   local found oldest=1.26.8
   found=$(go env GOVERSION 2>/dev/null) || found=none
   [[ $found == go* && $(printf '%s\n' "go$oldest" "$found" | sort --version-sort | head -n 1) == "go$oldest" ]] ||
-    fail "Go $oldest or newer is needed to build what cannot be downloaded here; found: $found. Install it from your" \
-      "distribution or as https://go.dev/doc/install says, and check that \"go version\" shows it."
+    fail "Go $oldest or newer is needed for the offline build; found: $found. Install it from your" \
+      "distribution or from https://go.dev/doc/install, and check that \"go version\" shows it."
 }
 
 # go_step TITLE MODULE ARGUMENT...: compiles a module with these arguments of go build, unless that was done before.
@@ -31,7 +31,7 @@ go_step() {
   step "$1" "${product_of[$module]}" compile "$1" "$modules/$module" "${@:3}"
 }
 
-# compile TITLE FOLDER ARGUMENT...: measures progress by comparing the packages that `go build -v` prints with the stale ones.
+# compile TITLE FOLDER ARGUMENT...: runs `go build`, and reports progress as the share of stale packages compiled.
 compile() {
   local title=$1 out=$PWD packages patched
   cd "$2" || return

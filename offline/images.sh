@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Sourced by the builds: container images, each written as an archive of the form that "docker save" writes, without
-# Docker. Two runs give the same bytes: fixed times, order and owners.
+# Sourced by the builds: functions that write container images in `docker save` format, without Docker. The archives are
+# reproducible, because timestamps, file order and owners are fixed.
 
 reproducible_tar() {
   tar --create --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner --format=gnu "$@"
 }
 
-# layer FOLDER: makes the folder's content a layer; layer_id is its digest.
+# layer FOLDER: packs the folder into an image layer, deletes the folder, and sets layer_id to the layer's digest.
 layer() {
   reproducible_tar --file layer.tar --directory "$1" .
   layer_id=$(sha256sum layer.tar | cut --delimiter ' ' --fields 1)
@@ -24,7 +24,8 @@ image() {
   rm manifest.json "$config_id.json"
 }
 
-# describe_image NAME FIELDS LAYER...: writes $config_id.json with these fields of JSON; entry is the image's in manifest.json.
+# describe_image NAME FIELDS LAYER...: writes the image config $config_id.json, which includes the JSON fields FIELDS.
+# Sets `entry` to the image's entry for manifest.json.
 describe_image() {
   local config digests files
   printf -v digests '"sha256:%s",' "${@:3}"
@@ -41,7 +42,8 @@ JSON
   printf -v entry '{"Config":"%s.json","RepoTags":["%s"],"Layers":[%s]}' "$config_id" "$1" "${files%,}"
 }
 
-# program_image NAME ENTRYPOINT BASE_LAYER FILE=PATH...: an image of files put at these paths, on a base layer unless that is empty.
+# program_image NAME ENTRYPOINT BASE_LAYER FILE=PATH...: writes an image that has each FILE at its PATH. Pass an empty
+# BASE_LAYER to build from scratch.
 program_image() {
   local name=$1 entrypoint=$2 base=$3 file
   for file in "${@:4}"; do
@@ -54,7 +56,8 @@ program_image() {
   rm "$layer_id.tar"
 }
 
-# extract_packages PACKAGE,...: unpacks them and what they need into this folder, from this computer's own distribution.
+# extract_packages PACKAGE,...: unpacks packages of this computer's distribution, with their dependencies, into the
+# current folder.
 extract_packages() {
   local codename sources
   codename=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# Sourced by build-mirror.sh, whose variables it uses: what is made of the compiled programs, each in the folder it runs in.
+# Functions that package the compiled programs as images and release archives, in the current folder. Sourced by
+# build-mirror.sh, whose variables they use.
 # shellcheck disable=SC2154
 
 # shellcheck source=offline/images.sh
 source "$here/images.sh"
 
-# A small root with a shell and what kube-proxy and flannel call, from this computer's own distribution.
+# Builds a small root file system from distribution packages: a shell, and the tools that kube-proxy and flannel run.
 make_base() {
   local tool
   extract_packages "$base_packages"
@@ -17,7 +18,7 @@ make_base() {
   done
 }
 
-# The images that kubeadm asks for by its own names, etcd with the tag that the program gives it.
+# Builds the images that `kubeadm config images list` names. etcd gets the tag that pulumi-kubeadm configures.
 make_images() {
   local name names part base_layer bin=/usr/local/bin
   local kubernetes_bin=${product_of[kubernetes-$kubernetes]} etcd_bin=${product_of[$etcd]}
@@ -43,7 +44,7 @@ make_images() {
     "${etcd%.*}".*)
       program_image "$name" etcd "" "$etcd_bin/server=$bin/etcd" "$etcd_bin/etcdctl=$bin/etcdctl" "$etcd_bin/etcdutl=$bin/etcdutl"
       ;;
-    *) fail "kubeadm $kubernetes asks for $name; modules/kubernetes-$kubernetes/parts names only $etcd and $coredns" ;;
+    *) fail "kubeadm $kubernetes needs $name, but modules/kubernetes-$kubernetes/parts lists only $etcd and $coredns" ;;
     esac
   done
   rm "$base_layer.tar"
@@ -55,7 +56,8 @@ make_base_layer() {
   base_layer=$layer_id
 }
 
-# compile_pause VERSION: pause has a version of its own, so that all Kubernetes versions that ask for it get the same bytes.
+# compile_pause VERSION: embeds the pause version, not the Kubernetes version, so that the binary is identical for all
+# Kubernetes versions that use it.
 compile_pause() {
   local source
   source=$(cd "$modules/kubernetes-$kubernetes" &&
@@ -63,7 +65,7 @@ compile_pause() {
   gcc -Os -Wall -static -s "-DVERSION=v$1" -o pause "$source/build/pause/linux/pause.c"
 }
 
-# Kubernetes' and etcd's release files, under the host and path where their publishers have them.
+# Writes the release files of Kubernetes and etcd, each at the HOST/PATH of its official download URL.
 make_archives() {
   local etcd_bin=${product_of[$etcd]} release=${etcd#etcd-} tool folder
   for tool in kubeadm kubelet kubectl; do
@@ -78,7 +80,8 @@ make_archives() {
   compressed_tar "$folder/$tool.tar.gz" "$tool"
 }
 
-# What does not depend on the Kubernetes version: release files of the container runtime, and images of the pod network.
+# Packages the files that all Kubernetes versions share: runc, containerd, the CNI plugins, and the images of the pod
+# network and metrics-server.
 make_shared() {
   local base_layer folder flannel_bin=${product_of[flannel-$flannel]}
   publish_file "${product_of[runc-$runc]}/runc" "github.com/opencontainers/runc/releases/download/v$runc/runc.$arch"

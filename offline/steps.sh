@@ -78,7 +78,7 @@ wait_for_step() {
 }
 
 wait_for_steps() {
-  # Later steps only package these results and are quick, so a plan omits them.
+  # A dry run (ONLY_PLAN) stops here. The later steps only package the results, and are too quick to be worth listing.
   [[ -z ${ONLY_PLAN:-} ]] || exit 0
   while ((${#running[@]} > 0)); do
     wait_for_step

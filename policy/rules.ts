@@ -163,7 +163,7 @@ function imagesIn(value: unknown): string[] {
     );
 }
 
-/** The maps and lists in a YAML text. A plain string is left out, because it would parse to itself without end. */
+/** The maps and lists in a YAML text. Plain strings are omitted, because `imagesIn` would recurse on them forever. */
 function documentsIn(text: string): unknown[] {
     return parseAllDocuments(text)
         .map((document) => document.toJS() as unknown)

@@ -42,7 +42,8 @@ main() {
   printf '%s\n' "$MIRROR"
 }
 
-# get_addons SOFTWARE: downloads only what is missing or outdated. Each item is published at once, so a failed run resumes.
+# get_addons SOFTWARE: downloads only what is missing or outdated. Each item is added to the mirror immediately, so that
+# a failed run can be resumed.
 get_addons() {
   local kind path sha256 line lines=() work=()
   while read -r kind path sha256 _; do
@@ -62,7 +63,8 @@ get_addons() {
   done
 }
 
-# is_current KIND PATH SHA256: whether the mirror has this item of an addon. An offline build counts only if BASE_URL has the same.
+# is_current KIND PATH SHA256: whether the mirror's copy of an addon's file or image is up to date. A copy that was
+# built offline counts only if the mirror at BASE_URL lists the same checksum.
 is_current() {
   local path=$2 found
   [[ $1 != image ]] || path=images/$2.tar
@@ -118,7 +120,7 @@ get_files() {
 # download TASK PATH SHA256 CHECKSUM_FILE: downloads one file into $folder, unless a verified copy exists.
 download() {
   local file=$folder/$2 expected=$3 url=${BASE_URL:-https:/}/$2
-  # Another mirror may have its own builds of programs, but charts and manifests must match their pins.
+  # Another mirror may have its own builds of programs, but charts and manifests must match their pinned checksums.
   if [[ -n ${BASE_URL:-} && $1 != download-addon-* ]]; then
     expected=$(checksum_at_base "$2")
   elif [[ $expected == - ]]; then
@@ -140,7 +142,7 @@ download() {
     fail "$url could not be downloaded; check the URL, then run the same command again"
   elif ! matches "$file" "$expected"; then
     [[ $1 == download-addon-* ]] || fail_checksum "$url"
-    fail "$url is not used: its sha256 is $(sha256sum <"$file" | head --bytes 64), but $expected is pinned"
+    fail "$url failed verification: its sha256 is $(sha256sum <"$file" | head --bytes 64), but $expected is pinned"
   fi
 }
 

@@ -33,12 +33,12 @@ main(process.argv.slice(2).join(" ") || "up").catch((error: unknown) => {
 async function main(action: string): Promise<void> {
     if (action !== "up" && action !== "destroy") {
         throw new Error(
-            `${action} is not known; use npm run app, or npm run app destroy. PULUMI_STACK selects the cluster`,
+            `${action} is not an action; use npm run app, or npm run app destroy. PULUMI_STACK selects the cluster`,
         );
     }
     const cluster = await locateStack({});
     if (!usesBuiltInBackend(cluster)) {
-        throw new Error("npm run app creates no stack in your own backend; examples/app/README.md has the commands");
+        throw new Error("npm run app does not support a custom Pulumi backend; follow examples/app/README.md");
     }
     setProgramEnvironment();
     await openStack(cluster);
@@ -70,14 +70,17 @@ async function run(action: "up" | "destroy", stack: Stack, settings: string, sou
     await runPulumi(stack, [action, ...flags, "--config-file", await selectStack(stack, settings)]);
 }
 
-/** Warns that the app gets the administrator's kubeconfig. Throws if that is hidden, or if the app's own was revoked. */
+/**
+ * Handles a missing `kubeconfigs.app`: warns that the app gets the administrator's kubeconfig instead. Throws if the
+ * stack does not export that kubeconfig, or if the app had its own and it was revoked.
+ */
 function reportMissingEntry(cluster: Stack, { kubeconfig }: Outputs): void {
     const remedy = `set kubeconfigs: {app: {role: edit, namespaces: [default]}} in Pulumi.${cluster.name}.yaml, and run npm start`;
     if (kubeconfig === undefined || existsSync(join(cluster.folder, accessSettings))) {
         throw new Error(`the cluster has no kubeconfig for the app; ${remedy}`);
     }
     console.error(
-        `warning: the app's state gets the administrator's kubeconfig and the SSH key; to avoid that, ${remedy}`,
+        `warning: the app's Pulumi state will contain the admin kubeconfig and the SSH key; to avoid that, ${remedy}`,
     );
 }
 
@@ -99,8 +102,8 @@ async function install(): Promise<void> {
 }
 
 /**
- * Creates a stack if it is missing, and returns the path of its settings. They belong to the cluster's
- * passphrase, so they are moved to the cluster's folder, which `npm stop` deletes.
+ * Creates a stack if it is missing, and returns the path of its config file. The file works only with the cluster's
+ * passphrase, so it is moved to the cluster's folder, which `npm stop` deletes.
  */
 async function selectStack(app: Stack, settings: string): Promise<string> {
     const [created, file] = [join(app.project, `Pulumi.${app.name}.yaml`), join(app.folder, settings)];

@@ -36,7 +36,8 @@ checksum_in_mirror() {
   [[ ! -e $MIRROR/$1 || ! -e $MIRROR/SHA256SUMS ]] || awk -v path="$1" '$2 == path { print $1 }' "$MIRROR/SHA256SUMS"
 }
 
-# offline/build-addon.sh adds this empty file to its image archives, so that the mark survives a copy to another mirror.
+# An empty file that marks an image as built offline. offline/build-addon.sh puts it inside the archive, so that it is
+# copied to other mirrors too.
 OFFLINE_MARK=offline-build
 
 # is_offline_build PATH: whether this file of the mirror is an addon's image that was built offline.

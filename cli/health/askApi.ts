@@ -57,7 +57,7 @@ export async function askApi(access: Access): Promise<ApiAnswer> {
     return { nodes: nodeObjects(JSON.parse(nodes) as NodeList), addonPods: addonPods(JSON.parse(pods) as PodList) };
 }
 
-/** Reads an object and sends a merge patch for it, again after a conflict. Does nothing if the object does not exist. */
+/** Reads an object and merge-patches it, retrying on a conflict. Does nothing if the object does not exist. */
 export async function patchObject(
     access: Access,
     path: string,

@@ -38,7 +38,7 @@ const rules: readonly Rule[] = [
     riskRule,
 ];
 
-/** The rules that look for what the program installs, which an observed cluster need not have. */
+/** The rules that check what pulumi-kubeadm installs. They are skipped with `adoption: observe`. */
 const managedOnly: readonly Rule[] = [driftRule, installationRule, labelRule, objectRule];
 
 /** Runs all health rules and returns their findings, the most severe first. */
@@ -66,10 +66,13 @@ function checkManaged(described: Described, seen: Observation, limits: Limits): 
     return obstacle === undefined ? all : all.map((finding) => withoutUnsafeFixes(finding, obstacle));
 }
 
-/** Starting services and freeing space in etcd do not depend on the configuration, so they are always safe. */
+/**
+ * Removes a finding's fixes if any would reapply the configuration, which `obstacle` makes unsafe. Other fixes, such as
+ * starting a service or freeing space in etcd, are always safe.
+ */
 function withoutUnsafeFixes(finding: Finding, obstacle: Finding): Finding {
     const { fixes = [], ...rest } = finding;
     return fixes.every(({ kind }) => kind !== "step" && kind !== "node")
         ? finding
-        : { ...rest, repair: `first resolve this problem of ${obstacle.subject}: ${obstacle.what}` };
+        : { ...rest, repair: `first resolve this problem with ${obstacle.subject}: ${obstacle.what}` };
 }

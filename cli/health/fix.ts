@@ -12,17 +12,20 @@ export type Fix =
     | { readonly kind: "node"; readonly machine: string }
     /** Deletes an addon's pod, so that its controller creates a new one. */
     | { readonly kind: "pod"; readonly namespace: string; readonly name: string }
-    /** Lets the next run of an object's step restore it. */
+    /** Prepares a Kubernetes object to be restored by the next run of the Command that applies it. */
     | { readonly kind: "object"; readonly path: string }
-    /** Runs a step again. `name` is that of its resource, without the name of the cluster or component. */
+    /** Reruns a Pulumi Command. `name` is its resource name without the cluster or component prefix. */
     | { readonly kind: "step"; readonly name: string };
 
-/** The fields of a finding that `repair` fixes. `more` is further advice. */
+/** The advice and fixes for a finding that the `repair` command can resolve. `more` is appended to the advice. */
 export function repairedBy(fixes: readonly Fix[], more?: string): { repair: string; fixes: readonly Fix[] } {
     return { repair: ["npm run repair", ...(more === undefined ? [] : [more])].join("; "), fixes };
 }
 
-/** Runs a step of a machine again. For a worker, replacing `prepare` makes the rollout run all of its scripts. */
+/**
+ * A fix that reruns one of a machine's Commands. For a worker this is always `prepare`, which makes the pool's rolling
+ * update rerun all of the worker's scripts.
+ */
 export function rerun(
     { name, machineName = name, role }: DescribedMachine,
     step: "prepare" | "settle" | "membership" | "address",

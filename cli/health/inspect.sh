@@ -273,7 +273,7 @@ report_files() {
   done
 }
 
-# Prints which of FILES are missing, the values of SYSCTLS, and whether swap is on although the kubelet refuses it.
+# Prints which of FILES are missing, the values of SYSCTLS, and whether swap is on although the kubelet needs it off.
 report_installation() {
   local name
   for name in "${FILES[@]}"; do

@@ -35,7 +35,10 @@ export interface Edit {
     readonly path: readonly string[];
 }
 
-/** Marks an object whose edits are hidden, because `repair` has taken over the edited fields but not yet reset them. */
+/**
+ * Marks an object whose edited fields `repair` has taken ownership of but not yet reset. Such edits no longer show in
+ * managedFields.
+ */
 export const repairingAnnotation = "pulumi-kubeadm/repairing";
 
 const content = /^(spec|data|rules|subjects)\b/;
@@ -47,7 +50,7 @@ export function editsOf(
     { manager: own, allowsEdits }: OwnedObject,
     { metadata: { managedFields = [] } }: LiveObject,
 ): Edit[] {
-    // kubeadm keeps the number of CoreDNS replicas.
+    // Scaling CoreDNS is not drift, because kubeadm preserves its replica count.
     const isManaged = (name: string): boolean =>
         content.test(name) && !unmanaged.test(name) && !(own === "kubeadm" && name === "spec.replicas");
     return managedFields

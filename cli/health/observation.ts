@@ -16,7 +16,10 @@ export interface Observation {
     readonly at: Date;
     readonly machines: ReadonlyMap<string, Result<MachineReport>>;
     readonly api: Result<ApiAnswer>;
-    /** The objects of the inventory that exist, by API path. Like `risks`, absent without an inventory or an API. */
+    /**
+     * The managed Kubernetes objects that exist, by API path. This and `risks` are absent if `Described.inventory` is
+     * absent or the API server is unreachable.
+     */
     readonly objects?: Result<ReadonlyMap<string, LiveObject>>;
     readonly risks?: Result<readonly Risk[]>;
     /** True if the API server check was skipped, because this computer has no route to the API server. */

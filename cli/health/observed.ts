@@ -11,7 +11,10 @@ export const observedNote: Finding = {
 /** Advice that needs a managed cluster, or that would reset or remove a node. */
 const changesNodes = /npm (start|run repair|run reboot)|\breplac|member remove|delete node/;
 
-/** A finding of an observed cluster. It has no fixes, and its advice ends before the first change of a node. */
+/**
+ * Adapts a finding to `adoption: observe`: removes its fixes, and cuts off its advice at the first instruction that
+ * would change a node.
+ */
 export function withManualAdvice({ severity, section, subject, what, repair }: Finding): Finding {
     const clauses = repair.split("; ");
     const end = clauses.findIndex((clause) => changesNodes.test(clause));

@@ -96,7 +96,10 @@ interface SystemReport {
     /** The subnet of the bridge cni0. */
     readonly bridgeSubnet?: string;
     readonly disks?: readonly Disk[];
-    /** The bounds of how many seconds the clock is ahead of this computer's. Slow SSH only widens them. */
+    /**
+     * Lower and upper bounds, in seconds, on how far the machine's clock is ahead of this computer's. SSH latency only
+     * widens the range.
+     */
     readonly clockOffset?: Readonly<Record<"least" | "most", number>>;
 }
 

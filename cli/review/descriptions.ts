@@ -9,7 +9,7 @@ import { kindOf } from "./updateOrder";
 
 type Inputs = Readonly<Record<string, unknown>>;
 
-/** The documents of a machine or an addon, before and after the update. Unchanged ones may be missing from both. */
+/** The configuration documents of a machine or addon, before and after the update. Unchanged ones may be omitted. */
 export interface Description {
     readonly name: string;
     readonly before: Inputs;
@@ -22,7 +22,7 @@ interface WorkerSettings {
     readonly kubeletExtraArgs?: ExtraArgs;
 }
 
-/** The inputs of a pool's component, as far as single workers can override them. */
+/** The inputs of a pool's component that individual workers can override, and those overrides. */
 interface PoolInputs extends WorkerSettings {
     readonly nodes?: Readonly<Record<string, WorkerSettings>>;
 }
@@ -42,8 +42,8 @@ export function descriptions(cluster: ClusterSteps): Description[] {
 }
 
 /**
- * In state formats 1 and 2, each node's own component held all of its documents. When a pool or a shared document is
- * created, it is therefore compared with the old inputs of that component.
+ * A node's configuration documents before and after the update. Older releases (state formats 1 and 2) stored them all
+ * in the node's component, so a newly created pool or shared document is compared with that component's old inputs.
  */
 function describeNode(
     name: string,

@@ -129,7 +129,7 @@ function repeatedSteps(cluster: ClusterSteps, announced: readonly Happening[]): 
     return [...bySteps].map(([list, nodes]) => happening(nodes.sort(byNumber), list)).sort(byFirstNode);
 }
 
-/** The snapshots of the first update with `adoption: observe`. */
+/** Reports the etcd snapshots that the first update with `adoption: observe` takes. */
 function firstSnapshots(steps: readonly Step[]): Happening[] {
     const nodes = steps
         .filter(({ op }) => op === "create")
@@ -137,7 +137,7 @@ function firstSnapshots(steps: readonly Step[]): Happening[] {
     return nodes.length === 0 ? [] : [happening(nodes.sort(byNumber), "takes an etcd snapshot, nothing restarts")];
 }
 
-/** The preview cannot tell which addons an adopted cluster has already. */
+/** Reports the addons that become managed in an adoption. The preview cannot tell which are already installed. */
 function adoptedAddons(steps: readonly Step[]): Happening[] {
     return steps
         .filter(({ urn, op }) => typeOf(urn) === "kubeadm:index:Addon" && op === "create" && !isOptionalAddon(urn))

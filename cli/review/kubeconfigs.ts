@@ -13,16 +13,16 @@ export function kubeconfigChanges(steps: readonly Step[]): Happening[] {
             nodes: [wholeCluster],
             what: `kubeconfig ${nameOf(urn).replace(/^kubeconfig-/, "")} ${changeOf(step)}`,
             why: step === undefined ? "" : "kubeconfigs",
-            noticed: isRevoked ? "all copies of it are denied, also if the name is added again" : "",
+            noticed: isRevoked ? "all copies of it stop working, even if the same name is added again" : "",
             isFinal: isRevoked,
         };
     });
 }
 
-/** `step` is undefined if only the entry's certificate changes. */
+/** Describes the change to a kubeconfig. `step` is undefined if only its certificate changes. */
 function changeOf(step: Step | undefined): string {
     if (step === undefined) {
-        return "gets a new certificate, which its holders need";
+        return "gets a new certificate, so its users need a new copy";
     }
     const { rights, days } = step.newState?.inputs ?? {};
     const grant = `${String(rights)}, for ${String(days)} ${days === 1 ? "day" : "days"}`;

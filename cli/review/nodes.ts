@@ -1,6 +1,9 @@
 import { nameOf, type Preview, type Step, typeOf, typesOf } from "./preview";
 
-/** The component type of a control plane and of a worker pool. In state formats 1 and 2, also of each worker. */
+/**
+ * The component type of control planes and worker pools. Older releases (state formats 1 and 2) also used it for each
+ * worker.
+ */
 export const nodeType = "kubeadm:index:Node";
 
 /** The part of a preview that describes one cluster's resources. */

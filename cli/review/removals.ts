@@ -6,7 +6,7 @@ import { machineOf, machineTypes, nameOf, typeOf, typesOf } from "./preview";
 import { kindOf } from "./updateOrder";
 
 const platformMachineTypes = /^kubeadm:platforms:(Local|Host|Aws)Machine$/;
-/** The types of a container, the claim on a host, and an instance. */
+/** The resource types that represent a machine: a Command (for a container or an existing host) or an EC2 instance. */
 const machineResourceTypes = /^(command:|aws:ec2\/instance:)/;
 
 /**
@@ -21,7 +21,7 @@ export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly E
         ...deleted.filter((urn) => platformMachineTypes.test(typeOf(urn))).map(platformMachineOf),
     ];
     const names = new Set([
-        // The update from state formats 1 and 2 deletes the components of workers that stay.
+        // Migrating an older stack (state format 1 or 2) deletes the workers' components, but not the workers.
         ...components.filter((name) => !declared.includes(name)),
         ...nodesWith(cluster.steps, "delete", ["admit"]),
         ...deleted.filter(isMachineResource).map(platformMachineOf),

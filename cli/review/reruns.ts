@@ -60,7 +60,10 @@ function workerReruns(cluster: ClusterSteps): Rerun[] {
     ].filter(({ node }) => staying.includes(node));
 }
 
-/** What a pool's rollout does to its workers. `renewed` are the workers that get a new `prepare` or `join`. */
+/**
+ * The scripts that a pool's rolling update reruns on its workers. `renewed` are the workers that get a new `prepare` or
+ * `join` Command.
+ */
 function rolloutReruns(
     { urn, oldState, newState }: Step,
     { staying, renewed }: Readonly<Record<"staying" | "renewed", readonly string[]>>,

@@ -76,7 +76,7 @@ function offlineSetup({ files, images }: Needs): AddonSetup {
     const missing = needs.flatMap(({ title, build, isPresent }) => (build === undefined && !isPresent ? [title] : []));
     const problem =
         `the local mirror lacks ${missing.join(", ")}, which cannot be built; start once with --online, ` +
-        `or use file instead of url and save each image as ${mirror}/images/IMAGE.tar`;
+        `or set "file" instead of "url" for each chart or manifest, and save each image as ${mirror}/images/IMAGE.tar`;
     return {
         calls: args.length === 0 ? [] : [{ path: "offline/build-addon.sh", args }],
         problems: missing.length === 0 ? [] : [problem],

@@ -51,7 +51,7 @@ const costs = new Map<string, Row>([
     ["cluster", [90, 0, 1500]],
 ]);
 
-/** The total cost of tasks. A task has a name of the table, optionally with a suffix such as "-1.37.1" or ":v3". */
+/** The total cost of tasks. Each name is a key of the table above, with an optional suffix like "-1.37.1" or ":v3". */
 export function costOf(work: readonly string[]): Cost {
     const rows = work.map((task) => rowOf(task.replace(/:.*/, "")));
     const sum = (column: 0 | 1 | 2): number => rows.reduce((total, row) => total + row[column], 0);

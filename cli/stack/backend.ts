@@ -62,7 +62,7 @@ export function backendProblem(stack: Stack): string | undefined {
             : `the state of stack ${name} is in ${builtIn}, but the selected backend is ${selected}; put PULUMI_BACKEND_URL=file://${builtIn} in front of the command, or move the stack to the other backend (docs/tasks/state.md)`;
     }
     if (readIfPresent(join(folder, "kubeconfig")) !== "" && !existsSync(builtIn)) {
-        return `the state of stack ${name} is missing, or is in a backend that is not selected; run pulumi login or set PULUMI_BACKEND_URL, or restore ${builtIn} from a backup; without one, see docs/tasks/adopt.md. If that cluster no longer exists, remove only ${folder}/kubeconfig: the folder may hold backups and a passphrase`;
+        return `the state of stack ${name} is missing, or is in a backend that is not selected; run pulumi login or set PULUMI_BACKEND_URL, or restore ${builtIn} from a backup; if there is no backup, see docs/tasks/adopt.md. If that cluster no longer exists, remove only ${folder}/kubeconfig: the folder may hold backups and a passphrase`;
     }
     const organization = qualifiedName.slice(0, -name.length);
     return ["", "organization/", `organization/${projectName}/`].includes(organization)

@@ -25,7 +25,7 @@ export function writeClusterFiles(stack: Stack, cluster: Cluster): string {
     };
     if (usesAgent) {
         rmSync(join(folder, "login-key"), { force: true });
-        // The stack file may already have a key that no update has applied yet.
+        // The SSH agent is still needed, even if the stack file already has an SSH key that no update has applied yet.
         revealAgent();
     }
     if (bastion === undefined) {

@@ -77,7 +77,7 @@ export function describeCluster(cluster: Cluster, keyFolder: string): Described 
     };
 }
 
-/** Throws if the cluster is only observed. For commands that change nodes. */
+/** Throws if the cluster has `adoption: observe`. Called by commands that change nodes. */
 export function requireManaged({ isObserved }: Described, command: string): void {
     if (isObserved) {
         throw new Error(

@@ -73,8 +73,8 @@ function resourcesInExport(text: string): ExportedResource[] {
 function clustersIn(resources: readonly ExportedResource[]): Candidate[] {
     const components = resources.filter(({ type }) => type === componentType);
     if (components.length === 0) {
-        // The stack has no KubeadmCluster component, so look for a cluster in the stack outputs. A renamed fork of this
-        // project has it there.
+        // The stack has no KubeadmCluster component, so look for a cluster in the stack outputs, which is where a
+        // renamed fork of this project exports its cluster.
         const outputs = resources.find(({ type }) => type === stackType)?.outputs;
         return outputs?.facts && outputs.sshCommands ? [{ component: undefined, outputs }] : [];
     }

@@ -16,11 +16,11 @@ export interface Inventory {
     readonly sysctls: Readonly<Record<string, string | number>>;
     /** The revision of the Pulumi state. */
     readonly serial: number;
-    /** The URN of a step, by its name without that of the cluster or component. */
+    /** Looks up a Command's URN by its resource name without the cluster or component prefix. */
     readonly urnOf: (step: string) => string | undefined;
 }
 
-/** Reads the inventory from the inputs of the cluster's component resources, which every release has saved. */
+/** Reads the inventory from the inputs of the cluster's components, which all pulumi-kubeadm releases save. */
 export function inventoryOf(cluster: Cluster, resources: readonly ExportedResource[]): Inventory {
     const { prefix, facts, nodes } = cluster;
     const byName = (type: string): Map<string, ExportedResource> =>
@@ -43,7 +43,7 @@ export function inventoryOf(cluster: Cluster, resources: readonly ExportedResour
             taints: [...(shared.taints ?? []), ...(own.taints ?? [])],
         };
     };
-    // Unlike `facts`, this is also current after an update that skipped some steps.
+    // Unlike the stack output `facts`, this resource is up to date even after an update that skipped some Commands.
     const revision = byName("pulumi:index:Stash").get(`${facts.clusterName}-state-revision`)?.inputs?.["input"];
     const hasNodeDns = nodes.length > 1 || (facts.autoscalingPools ?? []).length > 0;
     const firstControlPlane = nodes.find(({ role }) => role === "control-plane")?.name ?? "";
@@ -67,7 +67,10 @@ export function inventoryOf(cluster: Cluster, resources: readonly ExportedResour
     };
 }
 
-/** The objects that a release's step has listed. Jobs and pods may finish and be deleted. */
+/**
+ * The objects of a chart or manifest, as listed by the Command that installed it. Jobs and Pods are excluded, since
+ * they may finish and be deleted.
+ */
 function releaseObjects(step: string, outputs: object | undefined, isBuiltIn: boolean): OwnedObject[] {
     const { stdout } = (outputs ?? {}) as { stdout?: unknown };
     const listed = typeof stdout === "string" && stdout.startsWith("[") ? (JSON.parse(stdout) as Located[]) : [];
@@ -77,7 +80,7 @@ function releaseObjects(step: string, outputs: object | undefined, isBuiltIn: bo
             ...objectOf(object as Manifest, step),
             path,
             manager: fieldManager,
-            // MetalLB writes its certificate into a Secret and a CRD.
+            // Edits to Secrets and CRDs are allowed, because MetalLB writes its certificate into them.
             allowsEdits: !isBuiltIn || ["Secret", "CustomResourceDefinition"].includes(object.kind),
         }));
 }

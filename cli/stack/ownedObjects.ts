@@ -10,13 +10,13 @@ export interface Manifest {
     readonly spec?: { readonly replicas?: number };
 }
 
-/** A Kubernetes object that a step writes. */
+/** A Kubernetes object that one of the cluster's Pulumi Commands (`step`) applies. */
 export interface OwnedObject {
     /** Such as "DaemonSet kube-system/kube-proxy". */
     readonly title: string;
     readonly path: string;
     readonly step: string;
-    /** The field manager under which the step writes. */
+    /** The field manager with which the object is applied. */
     readonly manager: "pulumi-kubeadm" | "kubeadm" | typeof fieldManager;
     /** Whether others may change the object, so that only its existence is checked. */
     readonly allowsEdits?: boolean;

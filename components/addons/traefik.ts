@@ -19,7 +19,8 @@ const gatewayGroup = "gateway.networking.k8s.io";
 
 /** Traefik behind fixed node ports. ADR 35 says why it is a Deployment, and why it is not upstream's chart. */
 export function traefikRelease(args: TraefikArgs): ManifestRelease {
-    // By default Traefik also serves Ingresses without a class, which may belong to the other controller.
+    // Flags for a cluster with another ingress controller. By default Traefik also serves Ingresses without a class,
+    // which may belong to that controller.
     const ownClassOnly = traefikFlags({
         ...args,
         flags: { "providers.kubernetesIngress.ingressClass": traefikClass, ...args.flags },

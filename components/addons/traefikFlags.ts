@@ -2,7 +2,7 @@ import { IPv4 } from "ipaddr.js";
 import { ingressPorts } from "../../base/ports";
 
 export interface TraefikFlagArgs {
-    /** What Ingresses and Gateways report; undefined if it is not known. */
+    /** The address to publish in the status of Ingresses and Gateways; undefined if it is not known. */
     readonly address: string | undefined;
     readonly proxies: readonly string[];
     readonly hasGatewayApi: boolean;
@@ -14,7 +14,7 @@ export interface TraefikFlagArgs {
 
 /** The pod listens on 80 and 443 itself, because the port of a Gateway's listener must be that of an entry point. */
 export const entryPoints = { web: ingressPorts.http, websecure: ingressPorts.https, traefik: 8080 } as const;
-/** How long a terminating pod then waits for open requests. */
+/** How long a terminating pod waits for in-flight requests after `drainSeconds` have passed. */
 export const finishSeconds = 30;
 
 export function traefikFlags({ address, proxies, hasGatewayApi, drainSeconds, flags }: TraefikFlagArgs): string[] {
@@ -41,7 +41,7 @@ export function traefikFlags({ address, proxies, hasGatewayApi, drainSeconds, fl
             : []),
         ...Object.entries(flags).map((entry) => entry.join("=")),
     ];
-    // Traefik ignores the case of names. Kubernetes would expand $(NAME), and turns $$ into $.
+    // Deduplicate by lowercase flag name, since Traefik ignores case. Escape $, or Kubernetes would expand $(NAME).
     return [
         ...new Map(all.map((flag) => [flag.split("=")[0]?.toLowerCase(), `--${flag.split("$").join("$$")}`])).values(),
     ];

@@ -8,7 +8,7 @@ const podSpec = ["spec", "template", "spec"];
 
 export const storageClass = "local-path";
 
-/** The standard channel's CRDs. Many controllers bring their own copy, which takes precedence. */
+/** Gateway API's standard channel CRDs. Skipped if another installer, such as a controller's chart, provides them. */
 export const gatewayApiRelease: ManifestRelease = {
     ...builtIn,
     kind: "manifests",
@@ -42,7 +42,7 @@ export const localPathRelease: ManifestRelease = {
     overrides: [
         // A hostPath volume would silently start empty on a replaced machine. A local one fails to mount.
         set("StorageClass", storageClass, ["metadata", "annotations", "defaultVolumeType"], "local"),
-        // The helper pods mount the node's folder.
+        // The helper pods mount a hostPath volume, which requires the privileged Pod Security level.
         set(
             "Namespace",
             "local-path-storage",
@@ -67,10 +67,10 @@ export function metallbRelease(addresses: readonly string[], usesControlPlanes: 
             { apiVersion, kind: "IPAddressPool", metadata, spec: { addresses, avoidBuggyIPs: true } },
             { apiVersion, kind: "L2Advertisement", metadata, spec: { ipAddressPools: [metadata.name] } },
         ],
-        // Without the pool, the controller would take the addresses from the Services, and later assign other ones.
+        // If the pool were deleted, MetalLB would unassign the Services' addresses, and later assign different ones.
         retainedKinds: ["IPAddressPool"],
         overrides: [
-            // The controller replaces this placeholder, which would look like a manual edit.
+            // Omit the placeholder caBundle. MetalLB overwrites it, which would look like a manual edit.
             set(
                 crdKind,
                 "bgppeers.metallb.io",

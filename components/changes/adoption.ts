@@ -4,7 +4,7 @@ import { type ClusterFacts, knownNodes } from "./clusterFacts";
 import { keyVersionOf } from "./encryption";
 import { machineChanges, replacedNodes } from "./replacements";
 
-/** The facts of an adopted cluster (ADR 36). They stay when the key is removed. */
+/** The adoption fields of the stack output `facts` (ADR 36). They persist if the config key `adoption` is removed. */
 export function adoptionFacts(
     wanted: ClusterConfig["adoption"],
     before: ClusterFacts | undefined,
@@ -23,8 +23,9 @@ export function adoptionFacts(
 }
 
 /**
- * Reasons to refuse the value of `adoption`. `hasClaims` says whether the Pulumi state has claimed a machine, if only in
- * an interrupted update. Observing would delete that claim, and so reset the machine.
+ * Reasons to refuse the value of `adoption`. `hasClaims` is true if the Pulumi state has a resource that reserves a
+ * machine for this cluster, even from an interrupted update. `adoption: observe` would delete that resource, which
+ * resets the machine.
  */
 export function adoptionProblems(
     wanted: ClusterConfig["adoption"],
@@ -38,12 +39,12 @@ export function adoptionProblems(
     }
     if (wanted === "observe" && isManaged) {
         return [
-            "adoption: manage cannot become observe; set manage, or let the cluster go with npm stop -- --keep-cluster",
+            "adoption: manage cannot become observe; set manage, or detach the cluster with npm stop -- --keep-cluster",
         ];
     }
     if (before === undefined) {
         return wanted === "manage"
-            ? ["adoption: this stack has no state of the cluster; select the stack that has it, or start with observe"]
+            ? ["adoption: the cluster is not in this stack; select the stack that has it, or start with observe"]
             : [];
     }
     if (before.adoption !== "observe") {
@@ -53,7 +54,7 @@ export function adoptionProblems(
         return ["adoption: the key is missing, but the cluster is not managed yet; set observe or manage"];
     }
     const changes = [
-        // A machine that is lost in the middle of the conversion must be replaceable.
+        // Allow replacements once the switch to `adoption: manage` has begun, since a machine may fail during it.
         ...machineChanges(before, after, isInitialized ? replacedNodes(before, after) : []),
         ...(keyVersionOf(before) === keyVersionOf(after) ? [] : ["a new encryptionKeyVersion"]),
         ...(after.rotation === undefined ? [] : ["a rotation"]),
@@ -64,7 +65,7 @@ export function adoptionProblems(
     );
 }
 
-/** The effects of the update that starts to manage an observed cluster. */
+/** The effects of changing `adoption` from `observe` to `manage`. */
 export function adoptionEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
     if (before.adoption !== "observe" || after.adoption !== "manage") {
         return [];
@@ -83,7 +84,7 @@ export function adoptionEffects(before: ClusterFacts, after: ClusterFacts): Effe
     });
     const own = knownNodes(before).filter((name) => !(name in conversions));
     const claimed = {
-        text: "this stack claims the machine, and resets it when it is removed or destroyed",
+        text: "this stack now owns the machine, and resets it when the node is removed or the stack is destroyed",
         irreversible: true,
     };
     return [

@@ -64,7 +64,10 @@ export interface ClusterFacts
     readonly adoption?: "observe" | "manage";
     /** The machines that were already part of the cluster when it was adopted. */
     readonly adopted?: readonly string[];
-    /** While a cluster is observed: what managing it does to each node that has other software than this program's. */
+    /**
+     * Set with `adoption: observe`: the nodes whose kubelet and containerd `adoption: manage` will replace, and whether
+     * each needs a drain or only a restart.
+     */
     readonly conversions?: Readonly<Record<string, "drain" | "restart">>;
     /** The entries of `confirmDeletion` that are used up; each entry allows only one deletion. */
     readonly confirmed?: readonly string[];

@@ -7,14 +7,15 @@ import { defaultSource, finishedVersion, type KeyPlan, neverRotated, positionOf 
 
 type KeyConfig = Pick<ClusterConfig, "pki" | "keyAlgorithm" | "rotation">;
 
-/** The keys in the Pulumi state. */
+/** The cluster's cryptographic keys, as saved in the Pulumi state. */
 export interface SavedKeys extends KeyPlan {
     readonly fingerprints: Fingerprints;
 }
 
 /**
- * Plans the keys of an update. `pki` and `keyAlgorithm` count only when a generation is created, so losing them from the
- * configuration changes nothing. Without `rotation`, the cluster has the keys of its last finished rotation.
+ * Decides which generations of cryptographic keys an update uses; each rotation creates one. `pki` and `keyAlgorithm`
+ * apply only to a new generation, so removing them from the configuration later changes nothing. Without `rotation`,
+ * the cluster uses the keys of its last finished rotation.
  */
 export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved: KeyPlan): KeyPlan {
     const { to: { count, ...from } = { ...neverRotated, count: 0 } } = saved.record ?? {};
@@ -33,7 +34,7 @@ export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved:
     };
 }
 
-/** Reasons to refuse `pki` and `keyAlgorithm`, which describe the newest generation of the plan. */
+/** Reasons to refuse `pki` and `keyAlgorithm`. They must match the newest generation of keys, if it already exists. */
 export function keySourceRules(config: KeyConfig, saved: SavedKeys, { record }: KeyPlan, now: Date): string[] {
     const { version } = record?.to ?? neverRotated;
     const source = saved.sources.get(version);
@@ -61,7 +62,7 @@ function newKeyRules({ pki = {} }: KeyConfig, saved: SavedKeys, version: number,
     );
     if (isReused || (version > 1 && pki.encryptionKeys !== undefined)) {
         return [
-            "pki: it has keys that this rotation replaces; set only new ones, or remove pki to have them generated",
+            "pki: contains keys that this rotation replaces; set only new keys, or remove pki to have them generated",
         ];
     }
     return Object.values(authorities).flatMap(({ field }) => {

@@ -22,7 +22,10 @@ export async function rotationWarnings(
     return oldKeyUsers(phase, admin === undefined ? "" : await askMachine(admin, readUsers, values, opts));
 }
 
-/** Reads the output of read-key-users.sh. The CA bundle was last published by the previous phase. */
+/**
+ * Builds warnings from the output of read-key-users.sh. A pod or token Secret is reported if it predates the last
+ * update of the CA bundle, which happened in the previous rotation phase.
+ */
 export function oldKeyUsers(phase: "sign" | "finish", output: string): string[] {
     const published = /^published (\S+)$/m.exec(output)?.[1];
     if (published === undefined || !/^end$/m.test(output)) {
@@ -34,6 +37,6 @@ export function oldKeyUsers(phase: "sign" | "finish", output: string): string[] 
     const advice =
         phase === "sign"
             ? "these pods started before the new CA was published; first restart those that call the Kubernetes API"
-            : "the tokens in these Secrets were signed by the old key, and stop working; first recreate them";
+            : "the tokens in these Secrets were signed by the old key, and will stop working; first recreate them";
     return names.length === 0 ? [] : [`rotation: ${advice}: ${names.slice(0, mostNames).join(", ")}${more}`];
 }

@@ -55,7 +55,7 @@ export async function planUpdate(
         if (after.adoption === undefined) {
             return { ...change, approval: firstApproval };
         }
-        // A higher serial makes the cluster refuse its lost state, should that turn up again.
+        // Increase the revision number, so that the cluster's previous Pulumi state is rejected if it is used again.
         const { serial, conversions } = await verifyAdoption(config, after, given, opts);
         return { ...change, after: { ...after, conversions }, approval: { ...firstApproval, serial: serial + 1 } };
     }

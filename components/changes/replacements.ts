@@ -41,7 +41,7 @@ function changed(before: Readonly<Record<string, string>>, after: Readonly<Recor
     return Object.keys(after).filter((name) => name in before && after[name] !== before[name]);
 }
 
-/** Names the changes of an update that cannot be part of a rotation or an adoption. */
+/** Lists the changes in this update that cannot be combined with a key rotation or an adoption. */
 export function machineChanges(before: Cluster, after: Cluster, ignored: readonly string[] = []): string[] {
     const names = (cluster: Cluster): string[] => [...namesOf(cluster), ...Object.keys(cluster.machines ?? {})];
     const only = (one: Cluster, other: Cluster): string[] => {

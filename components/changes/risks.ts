@@ -9,9 +9,9 @@ export const ignoreAnnotation = "pulumi-kubeadm/ignore";
 export interface Risk {
     readonly what: string;
     readonly advice: string;
-    /** Whether requests to the cluster already fail because of it. */
+    /** Whether this problem already causes requests to the cluster to fail. */
     readonly isFailing: boolean;
-    /** Which upgrades it would stop halfway. Only an upgrade to another minor drains nodes. */
+    /** Which upgrades this problem would block midway. Only minor version upgrades drain nodes. */
     readonly stops?: "all" | "minor";
 }
 
@@ -130,7 +130,7 @@ function budgetRisk({ metadata: { namespace = "", name, ownerReferences }, spec,
     if (status.disruptionsAllowed > 0 || !protectsPods) {
         return [];
     }
-    // Unlike most names, that of a budget may contain shell syntax.
+    // Unlike most object names, a PodDisruptionBudget's name may contain shell metacharacters.
     const argument = /^[\w.-]+$/.test(name) ? name : quote(name);
     return [
         {
@@ -153,7 +153,10 @@ function apiServiceRisk({ metadata: { name }, status: { conditions = [] } }: Api
         }));
 }
 
-/** These never stop an upgrade: the metric also counts Kubernetes' own controllers, and only a restart resets it. */
+/**
+ * Finds APIs that are in use but removed by the next minor version. They never block an upgrade: the metric also counts
+ * requests from Kubernetes' own controllers, and is reset only when the API server restarts.
+ */
 function removedApis(metrics: string, version: string): Risk[] {
     const next = minorOf(version).replace(/\d+$/, (minor) => String(Number(minor) + 1));
     const texts = (metrics.match(/^apiserver_requested_deprecated_apis\{.*/gm) ?? []).flatMap((line) => {

@@ -6,7 +6,7 @@ import type { ClusterFacts } from "./clusterFacts";
 import { keyVersionOf } from "./encryption";
 import { machineChanges } from "./replacements";
 
-/** Reasons to refuse a change of phase. `saved` is the record in the Pulumi state. */
+/** Reasons to refuse a change of the key rotation phase. `saved` is the rotation's progress in the Pulumi state. */
 export function rotationRules(
     before: ClusterFacts | undefined,
     after: ClusterFacts,
@@ -47,16 +47,22 @@ export function rotationRules(
     ];
 }
 
-/** Requires that `finish` moves the Secrets to a key of the new seed. */
+/**
+ * Requires a new `encryptionKeyVersion` in the phase `finish`, so that Secrets are re-encrypted with a key derived from
+ * the new encryption seed.
+ */
 function newKeyRules(from: Rotation | undefined, after: ClusterFacts, newKey: number): string[] {
     return from?.phase === "sign" && after.rotation?.phase === "finish" && keyVersionOf(after) < newKey
         ? [
-              `rotation: the phase finish encrypts Secrets with a key of the new seed; set encryptionKeyVersion to ${newKey}`,
+              `rotation: the finish phase must re-encrypt Secrets with a new key; set encryptionKeyVersion to ${newKey}`,
           ]
         : [];
 }
 
-/** Machines may differ by one phase only. So an interrupted phase can be completed or reverted, but not passed. */
+/**
+ * The rotation phases that may come next. Machines must be at most one phase apart, so an interrupted phase can only be
+ * completed or reverted. An interrupted change from `sign` to `finish` cannot be reverted.
+ */
 function allowedPhases(saved: RotationRecord | undefined, isComplete: boolean): Rotation[] {
     const current = saved?.to ?? neverRotated;
     const { version, phase } = current;
@@ -72,7 +78,7 @@ function asConfig({ version, phase }: Rotation): string {
     return version === 1 ? "no rotation" : `{version: ${version}, phase: ${phase}}`;
 }
 
-/** The effects of a change of phase. */
+/** The effects of changing the key rotation phase. */
 export function rotationEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
     const [from, to] = [before.rotation ?? neverRotated, after.rotation ?? neverRotated];
     if (isDeepStrictEqual(from, to)) {
@@ -81,10 +87,10 @@ export function rotationEffects(before: ClusterFacts, after: ClusterFacts): Effe
     const { controlPlaneNodes, etcdNodes, workerNodes } = after;
     const isFinal = to.phase === "finish" && from.phase === "sign";
     const consequences = {
-        trust: "the old keys sign and the new ones are trusted too; the built-in addons restart; all kubeconfigs change, and must be handed out again",
-        sign: "the new keys sign and the old ones are still trusted; all kubeconfigs change, and must be handed out again",
+        trust: "the old keys sign certificates and tokens, and the new keys are trusted too; the built-in addons restart; all kubeconfigs change, and must be handed out again",
+        sign: "the new keys sign certificates and tokens, and the old keys are still trusted; all kubeconfigs change, and must be handed out again",
         finish: isFinal
-            ? "certificates and tokens of the old keys are rejected; this stack can still restore older snapshots"
+            ? "certificates and tokens signed by old keys are rejected; this stack can still restore older snapshots"
             : "the new keys are deleted",
     };
     const api = controlPlaneNodes.length === 1 || etcdNodes.length === 1 ? "outage" : "pause";

@@ -39,7 +39,8 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     const { clusterName, controlPlaneEndpoint, controlPlaneNodes, restore } = facts;
     const { byName, output, text } = reader(resources, clusterName);
     const { sources, fingerprints, record } = savedKeys(resources, clusterName);
-    // The completed phase counts, unless an interrupted update has already deleted its resource.
+    // Use the resource of the last completed rotation phase. If an interrupted update has already deleted it, use the
+    // resource of that update's phase.
     const existing = (name: string, versionOf: typeof signingVersion): string =>
         [facts.rotation, record?.to]
             .map((rotation) => versioned(name, versionOf(rotation ?? neverRotated)))
@@ -71,7 +72,7 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     };
 }
 
-/** Reads the generations of keys that the Pulumi state has, in whole or in part. */
+/** Reads each generation of cryptographic keys from the Pulumi state, including partly created ones. */
 export function savedKeys(resources: Resources, clusterName: string): SavedKeys {
     const { text } = reader(resources, clusterName);
     const stashed = (name: string): unknown =>
@@ -95,7 +96,7 @@ export function savedKeys(resources: Resources, clusterName: string): SavedKeys 
     return { sources, record, fingerprints };
 }
 
-/** Whether the Pulumi state has claimed an existing machine. */
+/** Whether the Pulumi state has a resource that reserves a machine in `hosts` for this cluster. */
 export function hasClaims(resources: Resources, prefix: string): boolean {
     return Object.keys(resources).some((urn) =>
         urn.includes(`kubeadm:platforms:HostMachine$command:local:Command::${prefix}machines-`),

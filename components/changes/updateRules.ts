@@ -79,7 +79,7 @@ function dualStackRules(before: ClusterFacts, after: ClusterFacts): string[] {
         return wanted === address || isRestored(before, after) || replacedNodes(before, after).includes(name)
             ? []
             : [
-                  `hosts: ${name}: ipv6Address: ${address} cannot become ${wanted} on a running node; add ${name} to replace`,
+                  `hosts: ${name}: ipv6Address: ${address} cannot become ${wanted} on a running node; add ${name} to the "replace" list`,
               ];
     });
 }
@@ -116,7 +116,7 @@ function serviceAccountTokenRules(before: ClusterFacts, next: ClusterFacts): str
 function rejectedTokensMessage(flag: string, description: string, instead: readonly string[]): string {
     return (
         `apiServerExtraArgs: ${flag}: tokens of running pods are ${description}, and would be rejected; ` +
-        `write [${instead.join(", ")}], and remove the last entry after a day, when the tokens have been refreshed`
+        `set it to [${instead.join(", ")}], and remove the last entry after a day, when the tokens have been refreshed`
     );
 }
 
@@ -139,7 +139,7 @@ function controlPlaneRules(before: ClusterFacts, after: ClusterFacts): string[] 
     return before.controlPlaneNodes.some((name) => after.controlPlaneNodes.includes(name))
         ? []
         : [
-              `controlPlaneNodes: none of ${before.controlPlaneNodes.join(", ")} would stay; ` +
+              `controlPlaneNodes: none of ${before.controlPlaneNodes.join(", ")} would remain; ` +
                   "add the new control planes first, and remove the old ones in a second update",
           ];
 }

@@ -17,14 +17,14 @@ import { type ClusterFacts, knownNodes, stateFormat } from "./clusterFacts";
 import { keyVersionOf } from "./encryption";
 
 const readAdopted = new Script("components/cluster/read-adopted.sh");
-/** Below the ten logins that sshd on a bastion accepts at once. */
+/** Stays below sshd's default limit of ten concurrent login attempts (MaxStartups), which matters on a bastion. */
 const loginsAtOnce = 8;
 
 /** The lines of read-adopted.sh, by their first word. */
 export type Report = Readonly<Record<string, string | undefined>>;
 
 export interface Verified extends Required<Pick<ClusterFacts, "conversions">> {
-    /** The serial that an earlier Pulumi state has left in the cluster, or 0. */
+    /** The revision number that an earlier Pulumi state stored in the cluster, or 0. */
     readonly serial: number;
 }
 
@@ -76,10 +76,10 @@ export function machineProblems(name: string, report: Report, facts: ClusterFact
         const isOurs = name === admin || hasPem(report["haproxy"], opensslTrustAnchors(pki.ca?.certPem ?? ""));
         return [
             ...claim,
-            ...unless(report["node"] === undefined, "the machine is a node; use one outside the cluster"),
+            ...unless(report["node"] === undefined, "the machine is a node; use a machine outside the cluster"),
             ...unless(
                 isOurs,
-                `it has no HAProxy of this program for pki.ca; if the load balancer is your own, name it ${admin}`,
+                `no HAProxy was set up here for pki.ca; if you run your own load balancer, name this machine ${admin}`,
             ),
         ];
     }
@@ -114,7 +114,7 @@ function controlPlaneProblems(report: Report, facts: ClusterFacts, pki: GivenPki
         ),
         ...unless(
             (report["encryption"] ?? fingerprint("")) === fingerprint(keys),
-            "its keys for Secrets do not match pki.encryptionKeys",
+            "its Secret encryption keys do not match pki.encryptionKeys",
         ),
         ...differs("encryptionKeyVersion", String(encryptionKeys.length), String(keyVersionOf(facts))),
         ...differs(
@@ -133,7 +133,7 @@ function controlPlaneProblems(report: Report, facts: ClusterFacts, pki: GivenPki
         ),
         ...unless(
             Number(report["format"] ?? 0) <= stateFormat,
-            "a newer release has managed the cluster; adopt it with that release",
+            "a newer release of pulumi-kubeadm has managed the cluster; adopt it with that release",
         ),
     ];
 }

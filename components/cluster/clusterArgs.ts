@@ -31,7 +31,7 @@ export interface ClusterArgs extends RestoreSource {
     readonly keyPlan?: KeyPlan;
     /** Whether this stack did not create the cluster. @default false */
     readonly isAdopted?: boolean;
-    /** Whether the last completed `pulumi up` only observed the cluster. @default false */
+    /** Whether the last completed `pulumi up` ran with `adoption: observe`. @default false */
     readonly wasObserved?: boolean;
     /** The start time of this `pulumi up`, in ISO 8601. */
     readonly now: string;

@@ -8,7 +8,7 @@ import { ownerKey } from "../addons/releases/release";
 import { releaseStep } from "../addons/releases/releaseAddon";
 import type { PhaseArgs } from "./clusterArgs";
 
-/** Declares the step that applies a rotation's phase inside the cluster, after all nodes (`members`) have it. */
+/** Declares the step that updates Kubernetes objects for a key rotation phase, once all nodes (`members`) are done. */
 export function completeRotation(args: PhaseArgs, members: readonly pulumi.Resource[]): pulumi.CustomResource[] {
     const { name, parent, config, context, now, snapshot } = args;
     const { rotation } = context.pki;
@@ -21,7 +21,8 @@ export function completeRotation(args: PhaseArgs, members: readonly pulumi.Resou
             "requestheader-client-ca-file": context.pki.ca("front-proxy").bundlePem,
         });
         await waitUntilPublished(client, data["client-ca-file"]);
-        // The API servers only ever add CAs to this ConfigMap, by which metrics-server and others authenticate clients.
+        // Overwrite the CAs in this ConfigMap, because the API servers never remove old ones. Extension API servers
+        // such as metrics-server use them to authenticate clients.
         const object = ["--namespace", "kube-system", "configmap", "extension-apiserver-authentication"];
         await client.kubectl(["patch", ...object, "--patch", JSON.stringify({ data })]);
         // After a restore, pods may have started with the CA that the snapshot had in kube-root-ca.crt.
@@ -54,7 +55,8 @@ async function restartAddons(client: AdminClient, addons: readonly string[], now
         "--all-namespaces",
         "--show-managed-fields",
     );
-    // Like `kubectl rollout restart`, but with one time for all, because node-dns must keep the pod template of CoreDNS.
+    // Like `kubectl rollout restart`, but with the same timestamp for all workloads, because the pod template of
+    // node-dns is copied from CoreDNS and must still match.
     const metadata = { annotations: { "kubectl.kubernetes.io/restartedAt": now } };
     const patch = [
         "--field-manager",

@@ -27,7 +27,7 @@ export function namedKubeconfigs(
     const { config, context, existingResources = new Set<string>() } = args;
     const configured = Object.entries(config.kubeconfigs ?? {}).sort(([one], [other]) => (one < other ? -1 : 1));
     const group = `${args.name}-kubeconfigs`;
-    // Once it exists, the group stays, because its step also revokes the bindings that a restored snapshot brings back.
+    // Keep an existing component even without entries: it also revokes bindings that an etcd restore brings back.
     if (configured.length === 0 && !existingResources.has(group)) {
         return undefined;
     }
@@ -71,7 +71,7 @@ function issueKubeconfig(
     group: pulumi.Resource,
 ): pulumi.Output<string> {
     const resource = `${prefix}kubeconfig-${name}`;
-    // The inputs are for previews and reviews.
+    // These inputs exist only to be shown in previews and by `npm run review`.
     const parent = new pulumi.ComponentResource(
         "kubeadm:index:Kubeconfig",
         resource,

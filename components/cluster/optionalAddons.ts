@@ -9,15 +9,16 @@ import { gatewayApiRelease, localPathRelease, metallbRelease } from "../addons/u
 import type { PhaseArgs } from "./clusterArgs";
 
 /**
- * Declares the addons that the user turns on, after all nodes (`members`) have joined. The user's entries run in order,
- * and beside the built-in ones: a chart may need a volume, and local-path may need the chart of a pod network.
+ * Declares the optional addons, which are installed after all nodes (`members`) have joined. The user's charts and
+ * manifests are installed in order, but in parallel with the built-in addons, because either may need the other: a
+ * chart may need a local-path volume, and local-path may need a CNI chart.
  */
 export function optionalAddons(args: PhaseArgs, members: readonly pulumi.Resource[]): void {
     const { config, context, userReleases = [], existingResources, prefix = "" } = args;
     const builtIns = builtInAddons(config);
     const names = [...builtIns, ...userReleases.map(({ name }) => name)];
     const group = `${args.name}-addons`;
-    // Once it exists, the group stays, because its step removes the last addon.
+    // Keep an existing component even without addons, because its prune step must uninstall the last one.
     if (names.length === 0 && existingResources?.has(group) !== true) {
         return;
     }

@@ -12,7 +12,7 @@ export interface Grant extends Omit<NamedKubeconfig, "days"> {
 const label = "pulumi-kubeadm/kubeconfig";
 const apiGroup = "rbac.authorization.k8s.io";
 
-/** Deletes the bindings of named kubeconfigs that `grants` do not ask for, and applies those that they do. */
+/** Applies the role bindings for `grants`, and deletes all other bindings of named kubeconfigs. */
 export async function reconcileBindings(grants: readonly Grant[], client: AdminClient): Promise<void> {
     const api = new ClusterApi(client);
     await api.discover();
@@ -45,7 +45,7 @@ function identityOf({ metadata: { namespace = "", name } }: KubernetesObject): s
 async function ensureNamespaces(grants: readonly Grant[], client: AdminClient): Promise<void> {
     const names = [...new Set(grants.flatMap(({ namespaces = [] }) => namespaces))];
     if (names.length > 0) {
-        // With the field manager of addons, this would remove the labels that an addon has set on the namespace.
+        // Use a separate field manager. Applying with the addons' manager would remove their labels from the namespace.
         await client.kubectl(
             ["apply", "--server-side", "--field-manager", "pulumi-kubeadm-kubeconfigs", "--validate=false"],
             names.map((name) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } })),

@@ -33,7 +33,7 @@ main() {
 # client has used that data yet.
 restore_snapshot() {
   [[ ! -e /var/lib/etcd/member || -e $begun_record ]] ||
-    fail "/var/lib/etcd has data that this restore is not known to have written" \
+    fail "/var/lib/etcd already has data, and there is no record that this restore wrote it" \
       "etcd was set up by hand, or $member_record was deleted; the data was left untouched" \
       "stop etcd and move /var/lib/etcd/member to a safe place, then run \`pulumi up\` again"
   put_file "$begun_record" 0644 "$SNAPSHOT_CHECKSUM"

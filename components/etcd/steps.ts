@@ -195,7 +195,7 @@ function fileValues({ machine, context }: MemberArgs, { server, peer }: MemberCe
         "peer.crt": peer.certPem,
         "peer.key": peer.keyPem,
     };
-    // etcd reads its CAs only when it starts, and a changed unit restarts it.
+    // etcd reads its CAs only at startup. Naming the rotation phase in the systemd unit forces a restart in each phase.
     const { rotation } = context.pki;
     const comment = rotation === undefined ? "" : `\n# Key rotation ${rotation.count}: ${rotation.phase}`;
     return {

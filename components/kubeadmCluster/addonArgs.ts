@@ -20,8 +20,9 @@ const placeholders: readonly (readonly [RegExp, unknown])[] = [
 ];
 
 /**
- * The addon arguments with placeholders for values that are unknown during a preview. Omitting such an argument, as for
- * other keys, would make the preview announce the removal of its addons. The same holds for kubeconfigs and phases.
+ * The addon arguments with placeholders for values that are unknown during a preview. Other unknown arguments are
+ * omitted, but omitting these would make the preview show their addons as removed. `kubeconfigs`, `rotation` and
+ * `adoption` must not be omitted either.
  */
 export function knownAddonArgs(subject: string, args: Readonly<Record<string, unknown>>): Record<string, unknown> {
     const problems: string[] = [];

@@ -124,7 +124,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
                 pulumi.all([pulumi.output(value), ready]).apply(([text]) => text),
             );
         const kubeconfig = whenReady(cluster.kubeconfig);
-        // Entry by entry, so that a new one does not make the others unknown in a preview.
+        // Use one output per kubeconfig, so that a new one does not make the others unknown in a preview.
         const named = Object.keys(config.kubeconfigs ?? {}).map((name): [string, pulumi.Output<string>] => [
             name,
             whenReady(cluster.kubeconfigs?.[name] ?? ""),

@@ -1,9 +1,9 @@
 import { ingressHealthPath, ingressNodePorts, ingressPorts } from "../../base/ports";
 
 export interface IngressBackends {
-    /** The nodes that may run Traefik. Only those that do pass the health check. */
+    /** The nodes that may run Traefik. A node passes the health check only while it runs a Traefik pod. */
     readonly nodes: readonly { readonly name: string; readonly address: string }[];
-    /** For each port. The rest of HAProxy's connections stay free for the API. */
+    /** The connection limit of each ingress port. HAProxy's remaining capacity is reserved for the Kubernetes API. */
     readonly maxConnections: number;
 }
 

@@ -29,7 +29,7 @@ export interface RemoteScriptArgs {
     readonly follows?: pulumi.CustomResource;
     /** Whether the script runs again when its text or values change. */
     readonly onUpdate: "run" | "nothing";
-    /** Runs the script with `delete` when the step is deleted. */
+    /** Runs the script with the argument `delete` when the step is deleted. */
     readonly onDelete?: "run";
 }
 
@@ -45,7 +45,8 @@ export class RemoteScript extends remote.Command {
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
         const stdin = pulumi.secret(stdinOf(args));
         const followed = args.follows === undefined ? [] : [args.follows];
-        // A preview prints one line for a secret list. With `hideDiffs` it would print all other inputs instead.
+        // With `follows`, the triggers are made secret so that a preview prints their diff as one line. With
+        // `hideDiffs`, the preview would print all other inputs instead.
         const triggers = [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== "");
         super(
             name,
@@ -89,8 +90,9 @@ export class RemoteScript extends remote.Command {
 }
 
 /**
- * A resource's ID for the `triggers` of a step that also lists the resource in `dependsOn`. If the input itself had the
- * dependency, Pulumi would delete the step along with the resource, and a preview would print all of its inputs.
+ * A resource's ID without its Pulumi dependency, for the `triggers` of a step that lists the resource in `dependsOn`.
+ * If `triggers` carried the dependency, Pulumi would delete the step along with the resource, and a preview would print
+ * all of the step's inputs.
  */
 export function idAsTrigger({ id }: pulumi.CustomResource): pulumi.Output<string> {
     return withoutDependencies(id);

@@ -76,12 +76,12 @@ export class StepServer {
             server.close();
             rmSync(folder, { recursive: true, force: true });
             try {
-                // If this program outlived its engine, the launcher may already belong to the next update.
+                // If this program outlived the Pulumi engine, the next `pulumi up` may have rewritten the launcher.
                 if (readFileSync(launcher, "utf8") === text) {
                     rmSync(launcher);
                 }
             } catch {
-                // That update has already removed it.
+                // The next `pulumi up` has already removed the launcher.
             }
         };
         process.on("exit", close);
@@ -105,7 +105,7 @@ export class StepServer {
     }
 }
 
-/** Creates the folder for launchers. Its name is predictable, so it must be checked that no other user controls it. */
+/** Creates the folder for launcher scripts. Checks that no other user controls it, since its name is predictable. */
 export function privateFolder(root: string): string {
     const user = process.geteuid?.() ?? 0;
     const folder = join(root, `pulumi-kubeadm-${user}`);

@@ -1,6 +1,7 @@
 /*
  * The inputs of the Node and Document components. They exist for previews, reviews and policies, which cannot read the
- * secret inputs of the Commands. Pulumi prints all inputs of a changed component, so each long document has its own.
+ * secret inputs of the Commands. Pulumi prints all inputs of a changed component, so each long configuration document
+ * is a separate component.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { stringify } from "yaml";
@@ -15,8 +16,8 @@ import { needsServingCertificate, servingPatch } from "./serving";
 import { patchesOf } from "./steps";
 
 /**
- * Declares a component for each document that nodes share. Returns a `dependsOn` value that waits until Pulumi has
- * accepted them, so that a policy violation stops the update before a node gets the document.
+ * Declares a component for each configuration document that nodes share. Returns a `dependsOn` value that waits until
+ * Pulumi has registered the components, so that a policy violation stops the update before a node gets the document.
  */
 export function declareDocuments(
     prefix: string,

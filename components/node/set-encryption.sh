@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Writes the Secrets encryption keys on a control plane, and waits until its API server has loaded them.
-# All keys can decrypt. The key that encrypts is raised to version LEAST_VERSION, and never lowered. Version 0 means no
-# encryption.
+# All keys can decrypt. The API server encrypts with key version LEAST_VERSION, unless it already uses a newer one.
+# Version 0 means no encryption.
 : "${FILE:?}" "${KEYS[@]:?}" "${LEAST_VERSION:?}"
 
 export KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl

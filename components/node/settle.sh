@@ -30,7 +30,7 @@ main() {
   record_managed_files "${own[@]}"
 }
 
-# if_included FUNCTION: calls a function of an optional part.
+# if_included FUNCTION: calls the function if its optional library is included in this script.
 if_included() {
   if declare -F "$1" >/dev/null; then "$1"; fi
 }

@@ -36,10 +36,7 @@ export interface UserDataArgs {
     readonly pool: Pick<SelfJoiningPool, "name" | "parameter" | "group" | "hook">;
     /** The cluster's KubeletConfiguration. An instance reads it from the cluster only once, when it joins. */
     readonly kubelet: string;
-    /**
-     * The input variables of the script prepare.sh and join.sh, with placeholders for values that only the instance
-     * knows.
-     */
+    /** The input variables of prepare.sh and join.sh, with placeholders for values that only the instance knows. */
     readonly prepare: Readonly<Record<string, Value>>;
     readonly join: Readonly<Record<string, Value>>;
     /** Kernel parameters. @default none */

@@ -8,7 +8,7 @@ import type { KeyAlgorithm } from "./versions";
 export interface Authority {
     readonly commonName: string;
     readonly file: string;
-    /** Its field in the config key `pki`. */
+    /** The name of this CA's field in the config key `pki`. */
     readonly field: string;
 }
 
@@ -54,7 +54,7 @@ export interface Leaf {
 export const leafValidityHours = 365 * day;
 
 /**
- * The client certificate in the user's kubeconfig. Only a rotation revokes it. `pulumi up` renews it in the 30 days
+ * The client certificate in the user's kubeconfig. Only a CA rotation revokes it. `pulumi up` renews it in the 30 days
  * before it expires.
  */
 export const adminCertificate: Leaf = {
@@ -66,9 +66,9 @@ export const adminCertificate: Leaf = {
 };
 
 /**
- * The client certificate with which pulumi-kubeadm's scripts call the API server or external etcd. It lasts as long as
- * the CA, because Pulumi deletes a node with saved inputs that may be years old. This adds no risk: the Pulumi state
- * also holds the CA's key.
+ * The client certificate with which pulumi-kubeadm's scripts call the API server or external etcd. It is valid as long
+ * as the CA, because the script that removes a node uses the certificate saved in the Pulumi state, which may be years
+ * old. This adds no risk: the state also holds the CA's key.
  */
 export const stepsCertificate: Leaf = {
     commonName: "pulumi-kubeadm",

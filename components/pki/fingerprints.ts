@@ -18,14 +18,14 @@ export const permanentKeys = {
     "encryption-seed": "result",
 } as const;
 
-/** The names of the keys that a cluster needs in this phase. */
+/** The names of the keys that a cluster needs in this phase of a key rotation. */
 export function trustedKeyNames(rotation: Rotation): string[] {
     return trustedVersions(rotation).flatMap((version) =>
         Object.keys(permanentKeys).map((key) => versioned(key, version)),
     );
 }
 
-/** The private keys that the user gave, by their names in `permanentKeys`. */
+/** The user-supplied private keys, by their names in `permanentKeys`. */
 export function givenKeys(pki: GivenPki): Readonly<Record<string, string | undefined>> {
     return {
         "kubernetes-key": pki.ca?.keyPem,

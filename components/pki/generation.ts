@@ -26,7 +26,10 @@ export interface GenerationArgs {
     readonly parent: pulumi.Resource;
 }
 
-/** Declares one generation of keys. Those that the user gave are copied into the state, and the others generated. */
+/**
+ * One generation of keys: three CAs, a service account key and an encryption seed. User-supplied keys are copied into
+ * the Pulumi state; the others are generated.
+ */
 export class Generation {
     readonly authorities: Readonly<Record<AuthorityName, CertificateAndKey>>;
     readonly serviceAccountKey: KeyPair;
@@ -98,7 +101,7 @@ export class Generation {
         return pulumi.all(this.saved.map(({ urn }) => urn)).apply(() => text);
     }
 
-    /** Yields a secret only after checking that its key is unchanged, so that a regenerated key never reaches a machine. */
+    /** Returns `secret` once the key's fingerprint is verified, so that a regenerated key never reaches a machine. */
     private verified(key: string, covered: pulumi.Output<string>, secret = covered): pulumi.Output<string> {
         const name = versioned(key, this.args.version);
         this.fingerprints[name] = verifiedFingerprint(name, covered, this.args.expected[name]);

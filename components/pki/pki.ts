@@ -21,9 +21,9 @@ import {
 
 export type { CertificateAndKey, PkiFile };
 
-/** The CA that signs. */
+/** A CA that currently issues certificates. During a key rotation, a second CA is trusted but issues none. */
 export interface Signer extends CertificateAndKey {
-    /** All trusted certificates: this CA's and, during a rotation, the other generation's. */
+    /** The trusted CA certificates: this CA's or, during a key rotation, both the old and the new CA's. */
     readonly bundlePem: pulumi.Output<string>;
     readonly version: number;
 }
@@ -38,7 +38,7 @@ export interface PkiArgs {
      * Whether Pulumi refuses to delete or replace the CA keys, service account key and encryption seed. @default false
      */
     readonly protect?: boolean;
-    /** @default one generated set of keys */
+    /** The key generations to declare, and the state of their rotation. @default one generated set of keys */
     readonly plan?: KeyPlan | undefined;
     /** @default 0 */
     readonly encryptionKeyVersion?: number | undefined;
@@ -69,7 +69,7 @@ export class Pki extends pulumi.ComponentResource {
     readonly fingerprints: pulumi.Output<Fingerprints>;
     /** The algorithm of the keys that kubeadm generates. */
     readonly algorithm: KeyAlgorithm;
-    /** Undefined if no rotation was ever started. */
+    /** The current phase of the key rotation; undefined if none was ever started. */
     readonly rotation: CountedRotation | undefined;
 
     private readonly authorities: Record<AuthorityName, Signer>;
@@ -136,7 +136,7 @@ function declareGenerations(
         return new Generation(name, { version, source, expected, protect: isProtected, parent });
     };
     const signing = declare(signingVersion(rotation), protect);
-    // The next phase may delete the generation that does not sign.
+    // Do not protect the generation that issues no certificates: the next rotation phase may delete it.
     const others = trustedVersions(rotation)
         .slice(1)
         .map((version) => declare(version, false));
@@ -144,7 +144,10 @@ function declareGenerations(
     return { trusted: [signing, ...others], signing, finished };
 }
 
-/** Saves the rotation's record, if there is one. `recorded` delays a value until then. */
+/**
+ * Saves the `RotationRecord`, if there is one, in the Pulumi state. Returns the Secrets encryption keys, and a function
+ * `recorded` that delays a value until the record is saved.
+ */
 function declareHistory(
     name: string,
     { plan, encryptionKeyVersion = 0, protect = false }: PkiArgs,
@@ -174,8 +177,8 @@ function declareHistory(
 }
 
 /**
- * Creates a private key and a certificate signed by `ca`. If `address` is given, it and 127.0.0.1 become IP SANs. A new
- * generation of the CA gets a new key, because the old one may have leaked with the old CA.
+ * Creates a private key and a certificate signed by `ca`. If `address` is given, it and 127.0.0.1 become IP SANs.
+ * Rotating the CA also replaces this private key, because it may have leaked together with the old CA's key.
  */
 export function issue(
     leaf: string,

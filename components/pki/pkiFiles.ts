@@ -19,8 +19,9 @@ export interface PkiTexts {
 const signerFile = "ca-signer.crt";
 
 /**
- * The controller manager cannot sign with a file of two certificates. This is a patch and not a flag in the
- * ClusterConfiguration, so that a joining control plane gets it together with the file.
+ * Points the controller manager at a file with only the issuing CA's certificate. During a key rotation ca.crt holds
+ * two certificates, and the controller manager cannot sign with such a file. This is a patch and not a flag in the
+ * ClusterConfiguration, so that a joining control plane gets the flag and the file together.
  */
 export const signerPatch: Readonly<Record<string, string>> = {
     "kube-controller-manager~signer+json.json": JSON.stringify([

@@ -5,7 +5,7 @@ import { phases, type Rotation } from "../../config/values/rotation";
 
 export type KeyAlgorithm = NonNullable<ClusterConfig["keyAlgorithm"]>;
 
-/** What the configuration said when a generation was created. Secret. */
+/** The key algorithm and user-supplied keys that were configured when a generation was created. Secret. */
 export interface GenerationSource {
     readonly algorithm: KeyAlgorithm;
     readonly given: GivenPki;
@@ -16,16 +16,22 @@ export const defaultSource: GenerationSource = { algorithm: "ECDSA-P256", given:
 /** The state of a cluster that has its original keys. */
 export const neverRotated: Rotation = { version: 1, phase: "finish" };
 
-/** A phase, and the number of phase changes that led to it. */
+/** A rotation phase, and the number of phase changes that led to it. */
 export interface CountedRotation extends Rotation {
     readonly count: number;
 }
 
-/** Saved before a phase reaches any machine, so it also describes an interrupted update. Secret. */
+/**
+ * The latest phase change of a key rotation. It is saved in the Pulumi state before any machine is changed, so it is
+ * also available after an interrupted update. Secret.
+ */
 export interface RotationRecord {
     readonly from: Rotation;
     readonly to: CountedRotation;
-    /** All keys that have encrypted Secrets, and snapshots in S3. They outlive their seed, for older snapshots. */
+    /**
+     * All keys that have ever encrypted Secrets or, in `snapshotKeys`, snapshots in S3. They are kept after their seed
+     * is deleted, so that older snapshots can still be restored.
+     */
     readonly encryptionKeys: readonly string[];
     readonly snapshotKeys: readonly string[];
 }
@@ -53,12 +59,18 @@ export function signingVersion({ version, phase }: Rotation): number {
     return phase === "trust" ? version - 1 : version;
 }
 
-/** The generation that the last finished rotation left. Its seed encrypts data, which cannot be reverted. */
+/**
+ * The generation of the last finished rotation. New encryption keys are derived only from its seed, because an
+ * unfinished rotation can be reverted, which deletes the newer seed.
+ */
 export function finishedVersion({ version, phase }: Rotation): number {
     return phase === "finish" ? version : version - 1;
 }
 
-/** The trusted generations. The signing one is first, because kubeadm uses the first certificate of a file. */
+/**
+ * The trusted generations. The one that issues certificates is first, because kubeadm uses the first certificate of a
+ * CA file.
+ */
 export function trustedVersions(rotation: Rotation): number[] {
     return [...new Set([signingVersion(rotation), finishedVersion(rotation), rotation.version])];
 }

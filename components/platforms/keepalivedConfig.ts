@@ -9,7 +9,7 @@ export interface KeepalivedConfigArgs {
     readonly peers: readonly string[];
     /** Local health check URL, which succeeds while this machine can serve the API. */
     readonly health: string;
-    /** Whether the address also serves applications, which need only HAProxy. @default false */
+    /** Whether the virtual IP also receives ingress traffic, which needs HAProxy but no API server. @default false */
     readonly hasIngress?: boolean;
     /** VRRP password of eight letters and digits, the most that the protocol allows. */
     readonly password: string;
@@ -31,7 +31,8 @@ export function keepalivedConfig({
     // Without peers, list the virtual IP as a dummy peer. An empty list would switch keepalived to multicast, which
     // briefly drops the virtual IP.
     const others = peers.length === 0 ? [virtualAddress] : peers;
-    // Without --fail, any answer counts. So a running HAProxy gets the address even while all API servers are down.
+    // Without --fail, any HTTP response passes this check. A machine with a running HAProxy therefore gets the virtual
+    // IP even while all API servers are down.
     const runs = `
 vrrp_script runs {
     script "/usr/bin/curl --noproxy * --silent --max-time 1 --output /dev/null ${health}"

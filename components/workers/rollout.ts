@@ -32,7 +32,7 @@ interface Task extends RolloutWorker {
     readonly action: Action;
 }
 
-/** Brings each worker of a pool to its desired revision, and leaves the others alone. */
+/** Updates the workers of a pool that are not at their desired revision. */
 export class Rollout {
     private readonly tasks: readonly Task[];
     private readonly done = new Set<string>();
@@ -49,7 +49,7 @@ export class Rollout {
         });
     }
 
-    /** Throws with a report for each worker that failed. */
+    /** Runs the rollout. If any workers fail, throws one error that reports them all. */
     async run(): Promise<void> {
         const { signal, maxUnavailable } = this.args;
         const apply = (task: Task): Promise<void> => this.attempt(task, () => this.apply(task));

@@ -6,7 +6,10 @@ export interface WorkerRecord extends Revision {
     readonly join: string;
 }
 
-/** Replaces a checksum before a change begins, so that the change is redone if it is interrupted or reverted. */
+/**
+ * Saved instead of a checksum before a change begins. If the change is interrupted, the next rollout then updates the
+ * worker even if the configuration was reverted.
+ */
 export const pending = "pending";
 /** Like `pending`, for a machine that may already be drained or half reconfigured. */
 export const disrupted = "disrupted";

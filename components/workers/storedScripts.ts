@@ -1,7 +1,8 @@
 /*
- * A worker's `admit` and `join` Commands call scripts that are stored on the machines. Their inputs are therefore small,
- * and do not change with the settings or with this package. The paths and the variables of a call are in existing
- * Pulumi states, and `admit` is called with them on deletion, so they must stay compatible.
+ * A worker's Commands `admit` (creates its bootstrap token) and `join` call scripts that are stored on the machines.
+ * This keeps the Commands' inputs small, and independent of the settings and of this package's version. Keep the
+ * scripts' paths and variables backward compatible: deleting an `admit` Command runs the call saved in the Pulumi
+ * state.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { withoutDependencies } from "../../base/withoutDependencies";

@@ -19,7 +19,7 @@ import { membershipRun, prepareRun, reconfigureRuns, sysctlRuns } from "./worker
 /** What all workers of a cluster share during one `pulumi up`. */
 export interface WorkerRuntime {
     readonly server: StepServer;
-    /** Limits how many workers are worked on at once, and so the number of SSH connections. */
+    /** Limits how many workers are configured concurrently, and so the number of SSH connections. */
     readonly slots: LimitFunction;
     /** Names of the nodes that existed after the last completed `pulumi up`. */
     readonly knownNodes: readonly string[];
@@ -49,7 +49,8 @@ export class Worker {
             {
                 server: runtime.server,
                 triggers: [machine.identity],
-                // This date changes until an update completes, so that a failed join is retried with current settings.
+                // This timestamp changes on every `pulumi up` until one completes with this machine. The step therefore
+                // reruns, and a failed join is retried with the current settings.
                 stdin: admission.since,
                 reads: [this.identity, machine.connection, machine.address, context.endpoint],
                 run: (signal) => runtime.slots(() => this.prepare(signal)).then(() => ""),
@@ -78,8 +79,9 @@ export class Worker {
     }
 
     /**
-     * Labels a machine that has just joined a running cluster. The rollout starts only after all joins, which is too
-     * late for pods that are evicted from the next node to be replaced. It repeats this script and reports failures.
+     * Labels a node as soon as it joins a running cluster, so that it can run pods evicted from the next node to be
+     * replaced. The rollout would label it only after all joins. Errors are ignored here, because the rollout runs the
+     * same script again and reports them.
      */
     async labelIfNew(): Promise<void> {
         const { knownNodes, slots } = this.runtime;
@@ -114,7 +116,7 @@ export class Worker {
                 logProgress(line, this.parent);
             }
         };
-        // Only a new machine may still be booting. Waiting as long for a dead one would delay its whole pool.
+        // Retry SSH less for an existing machine: it is not booting, and if it is down it delays its whole pool.
         const attempts = (await this.isNew()) ? {} : { dialErrorLimit: 6 };
         for (const run of runs) {
             await runRemotely({ ...run, connection: { ...run.connection, ...attempts } }, { signal, onLine });

@@ -39,7 +39,7 @@ export class WorkerPool extends pulumi.ComponentResource {
         private readonly args: WorkerPoolArgs,
         opts: pulumi.ComponentResourceOptions,
     ) {
-        // Never change this type. It is part of the workers' URNs, and Pulumi would remove every worker from the cluster.
+        // Never change this type. It is part of the workers' URNs, so a change would remove them all from the cluster.
         super("kubeadm:index:Node", `${name}-pool`, describePool(args.pool, args.config, args.context), opts);
         this.workers = args.nodes.map((node) => new Worker(node, args, this));
     }
@@ -59,8 +59,8 @@ export class WorkerPool extends pulumi.ComponentResource {
             {
                 server: this.args.server,
                 stdin: revisions.apply((all) => formatRevisions(new Map(Object.entries(all)))),
-                // The program waits for the joins. As dependencies, one failed join would skip the whole rollout.
-                // The trigger is formatted like a resource ID, whose random part `review` ignores.
+                // Wait for the joins through `ids`: with `dependsOn`, one failed join would skip the whole rollout. The
+                // trigger is formatted like a resource ID, so that `npm run review` ignores its suffix.
                 triggers: [pulumi.output(ids).apply((all) => `${this.name}-rollout${checksum(all).slice(0, 8)}`)],
                 run: async (signal) => {
                     await this.rollOut(await ids, await resolveKnown(revisions), signal);

@@ -2,7 +2,7 @@ import { didYouMean, repeated } from "../../base/names";
 import { builtInAddons, orderedEntries } from "../addons";
 import type { ClusterConfig } from "../clusterConfig";
 
-/** The keys whose values a preview shows, although users may expect them to hold secrets. */
+/** Config keys that must not contain secrets, because previews and the state show their values in plain text. */
 export const publicAddonKeys = ["charts", "manifests", "traefik"] as const;
 
 export function secretInPublicKey(key: (typeof publicAddonKeys)[number]): string {
@@ -23,13 +23,13 @@ export function addonRules(config: ClusterConfig): string[] {
         [
             ...(repeated(names).includes(name) ? ["another entry has this name; rename one"] : []),
             ...(builtIn.includes(name) || (name === "cilium" && config.cni === "cilium")
-                ? ["a built-in addon with this name is on; turn it off, or rename the entry"]
+                ? ["a built-in addon with this name is enabled; disable it, or rename the entry"]
                 : []),
             ...after
                 .filter((each) => !known.includes(each))
                 .map(
                     (each) =>
-                        `after: ${each} is not an entry, nor an addon that is on; ${didYouMean(each, known, `use one of ${known.join(", ")}`)}`,
+                        `after: ${each} is not an entry of charts or manifests, nor an enabled addon; ${didYouMean(each, known, `use one of ${known.join(", ")}`)}`,
                 ),
             ...(ordered.includes(name)
                 ? []
@@ -57,6 +57,6 @@ function secretRules({ addonSecrets = {}, manifests = [] }: ClusterConfig, names
         const nested = manifests.some((entry) => entry.name === name)
             ? Object.keys(secrets).filter((key) => typeof secrets[key] === "object")
             : [];
-        return nested.map((key) => `addonSecrets: ${name}: ${key} is not text, which a manifest needs`);
+        return nested.map((key) => `addonSecrets: ${name}: ${key} must be a string to be used in a manifest`);
     });
 }

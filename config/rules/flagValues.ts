@@ -1,7 +1,7 @@
 import type { ExtraArgsKey } from "../tables/ownFlags";
 import { commaSeparated, goInteger } from "../values/goSyntax";
 
-/** Validates a flag's values. The caller prefixes the returned error with the flag name, or undefined if valid. */
+/** Validates a flag's values. Returns an error message without the flag name, or undefined if valid. */
 type Check = (values: readonly string[]) => string | undefined;
 
 /** Checks for flag values that the component would accept but that would break the cluster. */
@@ -110,5 +110,5 @@ function quotaProblem(values: readonly string[]): string | undefined {
     const wrong = values.find((value) => goInteger(value) > 0 && goInteger(value) < smallest);
     return wrong === undefined
         ? undefined
-        : `: ${wrong} bytes fill up quickly, and a full etcd rejects writes; use ${smallest} or more: 8 GiB is 8589934592`;
+        : `: ${wrong} bytes is too small: etcd rejects writes when full; use ${smallest} or more: 8 GiB is 8589934592`;
 }

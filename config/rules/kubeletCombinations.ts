@@ -20,7 +20,7 @@ export const kubeletCombinations: readonly Combination[] = [
     (fields) =>
         fields.list("enforceNodeAllocatable").includes("none") &&
         fields.list("enforceNodeAllocatable").length > 1 &&
-        "enforceNodeAllocatable: none must be the only entry",
+        "enforceNodeAllocatable: the value none cannot be combined with other entries",
     (fields) =>
         fields.value("cgroupsPerQOS") === false &&
         (fields.value("enforceNodeAllocatable") === undefined ||

@@ -42,7 +42,7 @@ export function countRules(config: ClusterConfig): string[] {
             ? [`controlPlaneNodes: ${controlPlaneNodes} cannot keep quorum; use 1, 3, 5 or 7`]
             : []),
         ...(controlPlaneNodes % 2 === 1 && controlPlaneNodes > etcdMemberLimit
-            ? [`controlPlaneNodes: ${controlPlaneNodes} is more members than etcd recommends; use 1, 3, 5 or 7`]
+            ? [`controlPlaneNodes: ${controlPlaneNodes} exceeds etcd's recommended cluster size; use 1, 3, 5 or 7`]
             : []),
     ];
 }

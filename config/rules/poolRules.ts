@@ -76,7 +76,7 @@ export function nodeListRules(config: ClusterConfig, platform: PlatformTraits): 
             .map(
                 (name) =>
                     `withoutNodes: ${name} is a control plane, and an even number of control planes adds no fault tolerance; ` +
-                    "add it to the replace list to get a new machine, or lower controlPlaneNodes",
+                    "add the node to the replace list to get a new machine, or lower controlPlaneNodes",
             ),
         ...listProblems(config, "replace", [...etcdNames(config), ...inFront]),
         ...config.replace

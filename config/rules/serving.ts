@@ -23,7 +23,7 @@ export function ingressRules(config: ClusterConfig): string[] {
     return [
         ...(capacity === 0 ? ["ingress: traefik needs a node without taints; add one, or remove a taint"] : []),
         ...(capacity > 0 && replicas > capacity
-            ? [`traefik: replicas: ${replicas} is more than one for each node without taints; use 1 to ${capacity}`]
+            ? [`traefik: replicas: ${replicas} exceeds the number of nodes without taints; use 1 to ${capacity}`]
             : []),
         ...Object.keys(flags)
             .filter((name) => fixedFlags.test(name))
@@ -46,7 +46,7 @@ function haproxyProblems(
     return [
         ...(needed > total
             ? [
-                  `traefik: maxConnections: ${perPort} on two ports leaves the API fewer than ${apiConnections} of HAProxy's ${total} connections; lower it, or set haproxy: {global: maxconn ${needed}}`,
+                  `traefik: maxConnections: ${perPort} on each of ports 80 and 443 leaves fewer than ${apiConnections} of HAProxy's ${total} connections for the API server; lower it, or set haproxy: {global: maxconn ${needed}}`,
               ]
             : []),
         ...taken.map(
@@ -68,7 +68,10 @@ function nodePortProblems({ apiServerExtraArgs }: ClusterConfig): string[] {
         : [];
 }
 
-/** Checks that `loadBalancerAddresses` overlap nothing. `used` has the platform's addresses and ranges, by description. */
+/**
+ * Checks that `loadBalancerAddresses` overlap neither each other nor addresses in use. `used` lists the platform's
+ * addresses and ranges, keyed by their description in error messages.
+ */
 export function addressPoolRules(config: ClusterConfig, used: Readonly<Record<string, string | undefined>>): string[] {
     const { loadBalancerAddresses: ranges = [] } = config;
     return ranges.flatMap((range, index) => {
@@ -89,11 +92,11 @@ export function addressPoolRules(config: ClusterConfig, used: Readonly<Record<st
             ) ?? [];
         return what === undefined
             ? []
-            : [`loadBalancerAddresses: ${range} overlaps ${what} (${value}); use addresses that nothing else has`];
+            : [`loadBalancerAddresses: ${range} overlaps ${what} (${value}); choose unused addresses`];
     });
 }
 
-/** Other rules report invalid values. */
+/** Whether the text is an IPv4 address, CIDR or range. Other rules report invalid values. */
 function isRange(text: string): boolean {
     return IPv4.isValidCIDRFourPartDecimal(text) || text.split("-").every((end) => IPv4.isValidFourPartDecimal(end));
 }

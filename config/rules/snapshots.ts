@@ -49,5 +49,5 @@ export function bucketRules(config: ClusterConfig, { hasRolesOfAws = false }: Pl
 }
 
 function missing(key: string, use: string): string {
-    return `${key}: ${use} requires an access key; npm run pulumi -- config set --secret ${key} < FILE, with {accessKeyId: ID, secretAccessKey: KEY} in FILE`;
+    return `${key}: ${use} requires an access key; set it with npm run pulumi -- config set --secret ${key} < FILE, with {accessKeyId: ID, secretAccessKey: KEY} in FILE`;
 }

@@ -94,7 +94,10 @@ function kubeconfigFlags(path: string): Record<string, string> {
     return { "authentication-kubeconfig": path, "authorization-kubeconfig": path, kubeconfig: path };
 }
 
-/** For each managed field, the values that change nothing. An empty string means "not set" to Kubernetes. */
+/**
+ * For each field that this program or kubeadm manages, the values that the user may set because they change nothing. An
+ * empty string means "not set" to Kubernetes.
+ */
 export type RequiredFields = Readonly<Record<string, readonly Json[]>>;
 
 /** The values of the managed fields of the kubelet and kube-proxy. Nested fields are written with dots. */

@@ -9,7 +9,7 @@ import type { ExtraArgsKey } from "./ownFlags";
 /** One file for each Kubernetes minor, written by offline/generate-settings.sh. */
 export const tablesFolder = join(packageRoot, "config", "tables", "generated");
 
-/** The value type of each table: the kind of a flag or field (by config key), or the default of a feature gate. */
+/** What each table maps a name to: the type of a flag or field, or the default of a feature gate. */
 type Tables = Record<ExtraArgsKey | "kubeletExtraArgs" | "kubelet" | "kubeProxy", Kind> &
     Record<"gates" | "etcdGates", `${"" | "locked-"}${boolean}`>;
 
@@ -30,7 +30,7 @@ const files = new Map<string, TableFile>();
 
 /** The flags, fields or feature gates of a Kubernetes version. Nested fields are written with dots. */
 export function tableOf<Name extends keyof Tables>(name: Name, version: string): ReadonlyMap<string, Tables[Name]> {
-    // The generator names the groups by these types.
+    // The cast is safe: in the generated files, each group's name is a value of `Tables[Name]`.
     const groups = Object.entries(fileOf(version)[name]) as [Tables[Name], string[]][];
     return new Map(groups.flatMap(([group, lines]) => wordsIn(lines).map((word) => [word, group] as const)));
 }
@@ -40,7 +40,10 @@ export function namesOf(list: NameList, version: string): string[] {
     return wordsIn(fileOf(version).names[list] ?? []);
 }
 
-/** For a name that this version lacks, says which minor added or removed it. Returns the text that follows the name. */
+/**
+ * For a flag, field or gate that this version lacks, says which minor version added or removed it. The caller prefixes
+ * the returned error with the name.
+ */
 export function otherVersionProblem(table: keyof Tables, name: string, version: string): string | undefined {
     const all = minorsWithTables();
     const having = all.filter((minor) => tableOf(table, minor).has(name));
@@ -59,7 +62,7 @@ export function minorsWithTables(): string[] {
         .sort(compareVersions);
 }
 
-/** Loads the tables of a version. Falls back to the default version's if it is unsupported, which `versionRules` reports. */
+/** Loads the tables of a version. An unsupported version, which `versionRules` reports, gets the default's tables. */
 function fileOf(version: string): TableFile {
     let file = files.get(version);
     if (file === undefined) {

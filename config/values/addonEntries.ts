@@ -27,7 +27,7 @@ export interface AddonEntry {
     readonly name: string;
     readonly source: EntrySource;
     readonly namespace: string;
-    /** Empty for a manifest. */
+    /** The chart's Helm values; empty for a manifest. */
     readonly values: Readonly<Record<string, Json>>;
     readonly after: readonly string[];
     readonly images: readonly string[];
@@ -113,7 +113,7 @@ function downloadPath(value: Json, kind: "chart" | "manifest"): string {
     }
     if (!/^https:\/\/\w[\w.-]*(:\d+)?(\/(?!\.\.?(\/|$))[\w.~+%=,@-]+)+$/.test(given)) {
         throw new Error(
-            `${shown} is not the https:// URL of a file, without credentials or a query; for other sources, set file instead`,
+            `${shown} must be the https:// URL of a file, without credentials or a query; for other sources, set file instead`,
         );
     }
     if (kind === "chart" && !/\.(tgz|tar\.gz)$/.test(given)) {
@@ -122,7 +122,7 @@ function downloadPath(value: Json, kind: "chart" | "manifest"): string {
     return given.slice("https://".length);
 }
 
-/** Also accepts a digest with its prefix, and a line that sha256sum printed. */
+/** Parses a SHA-256 checksum. Also accepts the prefix "sha256:", or a line of sha256sum output. */
 function checksum(value: Json): string {
     const [, digits] = /^(?:sha256:)?([0-9a-f]{64})(?:\s.*)?$/.exec(word(value).toLowerCase()) ?? [];
     if (digits === undefined) {

@@ -9,7 +9,7 @@ export function addressRanges(value: Json): readonly string[] {
         if (IPv4.isValidCIDRFourPartDecimal(given)) {
             const network = `${IPv4.networkAddressFromCIDR(given).toString()}/${parseSubnet(given).prefix}`;
             if (network !== given) {
-                throw new Error(`${given} would include all of ${network}; write that, or a range FIRST-LAST`);
+                throw new Error(`${given} has host bits set; write ${network}, or a range FIRST-LAST`);
             }
             return given;
         }

@@ -1,6 +1,6 @@
 import { type Json, quoted, word } from "./readers";
 
-/** Parses an image with a tag, and completes a Docker Hub name as containerd does. */
+/** Parses a tagged image name. Expands short names as containerd does: nginx:1 becomes docker.io/library/nginx:1. */
 export function imageName(value: Json): string {
     const given = word(value);
     if (

@@ -15,7 +15,7 @@ const dnsLabelRule = 'lower-case letters, digits and "-", with a letter or digit
 /** The name is part of a certificate's common name, which has at most 64 characters. */
 const longestName = 32;
 const defaultDays = 365;
-/** The lifetime of a generated CA. */
+/** The upper limit of `days`: the lifetime of a generated CA. */
 const mostDays = 3650;
 
 /** Parses `kubeconfigs`. */
@@ -34,7 +34,7 @@ function entry(value: Json): NamedKubeconfig {
     if (role === undefined) {
         throw new Error("role is missing; name a ClusterRole, such as view, edit, admin or cluster-admin");
     }
-    // Unlike `fields`, this map keeps a null. Deleting the last line of the list must not grant the whole cluster.
+    // Read from `value`, because `fields` drops nulls. An empty `namespaces:` must not grant cluster-wide access.
     const namespaces = optionalField(anyMap(value), "namespaces", namespaceList);
     const days = optionalField(fields, "days", lifetime) ?? defaultDays;
     return { role, ...(namespaces === undefined ? {} : { namespaces }), days };

@@ -54,7 +54,10 @@ function fieldsOf(value: Json): Readonly<Record<string, Json>> {
     return map;
 }
 
-/** Drops the rest of a chain: a cluster that trusted the company's root would accept all certificates of the company. */
+/**
+ * Parses a CA's private key and certificate. Drops the rest of the chain, because a cluster that trusted a company's
+ * root CA would accept every certificate issued under that root.
+ */
 function authority(value: Json): GivenAuthority {
     const key = privateKey(value);
     const certificate = certificates(value)
@@ -96,7 +99,7 @@ function privateKey(value: Json): KeyObject {
     return key;
 }
 
-/** The encoding that kubeadm writes. */
+/** Encodes a private key in the same PEM format as kubeadm. */
 function pemOf(key: KeyObject): string {
     return key.export({ type: key.asymmetricKeyType === "rsa" ? "pkcs1" : "sec1", format: "pem" }).toString();
 }

@@ -12,7 +12,7 @@ export function subnets(value: Json): string {
         .join(",");
 }
 
-/** Parses an IPv6 address into the notation that Kubernetes reports. Other text is left for a rule to refuse. */
+/** Normalizes an IPv6 address to the notation that Kubernetes reports. Invalid text is rejected later. */
 export function ipv6Address(value: Json): string {
     const given = word(value);
     return IPv6.isValid(given) ? IPv6.parse(given).toRFC5952String() : given;

@@ -8,9 +8,9 @@ export interface TraefikSettings {
     readonly replicas: number | undefined;
     /** The address that Ingresses and Gateways report. */
     readonly address: string | undefined;
-    /** HAProxy's limit for each of the two ports. */
+    /** HAProxy's connection limit for each of the ports 80 and 443. */
     readonly maxConnections: number;
-    /** By name, without the leading dashes. */
+    /** Extra Traefik flags, named without leading dashes. */
     readonly flags: Readonly<Record<string, string>>;
 }
 

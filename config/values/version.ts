@@ -10,7 +10,7 @@ export function parseVersion(version: string): { major: number; minor: number; p
     return major === undefined ? undefined : { major: Number(major), minor: Number(minor), patch: Number(patch) };
 }
 
-/** Compares two versions: negative if the first is older, positive if it is newer. A release follows its candidates. */
+/** Compares two versions: negative if the first is older, positive if it is newer. 1.2.0 is newer than 1.2.0-rc.1. */
 export function compareVersions(one: string, other: string): number {
     const sortable = (version: string): string => (version.includes("-rc.") ? version : `${version}-release`);
     return sortable(one).localeCompare(sortable(other), "en", { numeric: true });

@@ -1,4 +1,5 @@
-// Run by add-kubernetes.sh. Records a version in base/kubernetes.ts and the docs, and prints its module's file `parts`.
+// Run by add-kubernetes.sh. Adds a version to base/kubernetes.ts and the docs. Prints its etcd and CoreDNS versions,
+// for the file modules/kubernetes-VERSION/parts.
 import { readFileSync, writeFileSync } from "node:fs";
 import { defaultKubernetes, findMinor, kubernetesMinors, minorOf } from "../../base/kubernetes";
 import { messageOf } from "../../config/values/readers";

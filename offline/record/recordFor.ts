@@ -5,8 +5,8 @@ import { compareVersions } from "../../config/values/version";
 const monthsBetweenMinors = 4;
 
 /**
- * The record for a version: the existing one of its minor, or one derived from the previous minor and from
- * `constants`, the text of kubeadm's constants.go.
+ * The entry of `kubernetesMinors` for a version. For a new minor, it is derived from the previous minor's entry and
+ * from `constants`, the text of kubeadm's constants.go.
  */
 export function recordFor(
     version: string,
@@ -20,19 +20,19 @@ export function recordFor(
         if (existing.corednsImage !== corednsImage || existing.pauseImage !== pauseImage) {
             throw new Error(
                 `kubeadm ${version} uses CoreDNS ${corednsImage} and pause ${pauseImage}, but base/kubernetes.ts has ` +
-                    `${existing.corednsImage} and ${existing.pauseImage}; edit the record first`,
+                    `${existing.corednsImage} and ${existing.pauseImage}; update that file first`,
             );
         }
         return existing;
     }
     const previous = minors[`1.${Number(version.split(".")[1]) - 1}`];
     if (previous === undefined) {
-        throw new Error(`${version} does not follow a supported minor (${Object.keys(minors).join(", ")})`);
+        throw new Error(`${version} is not one minor above a supported version (${Object.keys(minors).join(", ")})`);
     }
     const etcdImage = constant(constants, "DefaultEtcdVersion");
     const endOfLife = new Date(previous.endOfLife);
     endOfLife.setUTCMonth(endOfLife.getUTCMonth() + monthsBetweenMinors);
-    // External etcd must not be downgraded if the previous minor is ahead of kubeadm's default.
+    // Keep the previous minor's etcd if it is newer than kubeadm's default, so that external etcd is never downgraded.
     const etcdRelease =
         compareVersions(releaseOf(etcdImage), previous.etcdRelease) > 0 ? releaseOf(etcdImage) : previous.etcdRelease;
     return {

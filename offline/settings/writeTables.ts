@@ -1,4 +1,5 @@
-// Writes the tables of a Kubernetes minor, and of the minor before it if this folder has a list of its differences.
+// Writes the tables of flags, fields and feature gates for a Kubernetes minor. Also writes the previous minor's tables
+// if a file 1.N.txt in this folder lists how that minor differs.
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

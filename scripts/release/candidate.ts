@@ -27,7 +27,7 @@ export interface Candidate {
     readonly tracked: readonly string[];
     /** Files and folders that package.json names: `main`, `types` and `files`. */
     readonly promised: readonly string[];
-    /** The scenarios that have not passed on this tree. */
+    /** The e2e scenarios that have not passed with the current source files. */
     readonly untested: readonly string[];
 }
 

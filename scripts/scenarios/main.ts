@@ -26,7 +26,7 @@ const program: Command = new Command("npm run test:day2 --")
 async function main(names: readonly string[], options: Options): Promise<void> {
     if (options.unaffected !== undefined) {
         if (!options.unaffected.trim().includes(" ")) {
-            program.error(`--unaffected: "${options.unaffected}" is not a reason; say in a few words what changed`);
+            program.error(`--unaffected: "${options.unaffected}" is too short; say in a few words what changed`);
         }
         saveResults(carryOver(select(names), readResults(), options.unaffected));
     } else if (!options.list) {

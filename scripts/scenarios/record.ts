@@ -12,7 +12,7 @@ export interface Result {
     readonly date: string;
     readonly tests: number;
     readonly minutes: number;
-    /** A later tree for which the result counts too, and why the changes in between cannot affect it. */
+    /** A later source hash (`tree`) for which the result is still valid, and why the changes cannot affect it. */
     readonly unaffected?: { readonly tree: string; readonly reasons: readonly string[] };
 }
 
@@ -35,7 +35,7 @@ export function pendingScenarios(scenarios: readonly Scenario[], results: Result
     return scenarios.filter((scenario) => !["passed", "unaffected"].includes(stateOf(scenario, results)));
 }
 
-/** Carries the outdated passes of these scenarios over to their current trees. */
+/** Marks scenarios that passed with older source files as unaffected by the changes since, so they need no rerun. */
 export function carryOver(scenarios: readonly Scenario[], results: Results, reason: string): Results {
     const carried = scenarios.flatMap((scenario): [string, Result][] => {
         const result = results[scenario.name];
@@ -49,7 +49,7 @@ export function readResults(): Results {
     return existsSync(recordFile) ? (JSON.parse(readFileSync(recordFile, "utf8")) as Results) : {};
 }
 
-/** Adds to the record. A kill leaves either the old file or the new one. */
+/** Merges results into the results file, which is replaced atomically. */
 export function saveResults(results: Results): void {
     const entries = Object.entries({ ...readResults(), ...results }).sort(([one], [other]) => (one < other ? -1 : 1));
     writeFileSync(`${recordFile}.new`, `${JSON.stringify(Object.fromEntries(entries), null, 4)}\n`);

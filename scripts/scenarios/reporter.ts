@@ -34,7 +34,7 @@ export = class RecordingReporter extends reporters.Spec {
             return;
         }
         if (!readScenarios().some((each) => each.tree === tree)) {
-            console.error(`${name} is not recorded, because files changed while it ran`);
+            console.error(`the result of ${name} was not saved, because files changed during the run`);
             return;
         }
         const [date, minutes] = [new Date().toISOString().slice(0, 10), Math.round((Date.now() - started) / 60_000)];

@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { execaSync } from "execa";
 
 const folder = "test/e2e/scenarios/dayTwo/";
-/** `npm run test:e2e` includes this one. */
+/** This file is skipped, because it only imports a scenario that `npm run test:e2e` already runs. */
 const alias = `${folder}replace.ts`;
 
 export interface Scenario {
@@ -35,7 +35,7 @@ export function readScenarios(): Scenario[] {
         });
 }
 
-/** Everything but documents, other tests, and the tools that release the product or record the scenarios. */
+/** Whether a file can affect every scenario. Docs, CI files, tests, and the release and scenario tools cannot. */
 export function affectsAllScenarios(file: string): boolean {
     return file.startsWith("test/")
         ? file.includes("/support/") && !file.endsWith(".test.ts")

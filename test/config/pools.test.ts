@@ -332,7 +332,7 @@ describe("the keys withoutNodes and replace", () => {
             given: { withoutNodes: ["control-plane-2"] },
             expected: [
                 "withoutNodes: control-plane-2 is a control plane, and an even number of control planes adds no fault tolerance; " +
-                    "add it to the replace list to get a new machine, or lower controlPlaneNodes",
+                    "add the node to the replace list to get a new machine, or lower controlPlaneNodes",
             ],
         },
         {

@@ -24,7 +24,7 @@ describe("build-mirror.sh", () => {
         assert.equal(run.status, 1);
         assert.match(
             run.stderr,
-            /^Kubernetes 1\.36\.99 cannot be built here; there is kubernetes-1\.36\.4 kubernetes-1\.37\.1\b/,
+            /^Kubernetes 1\.36\.99 cannot be built offline; available: kubernetes-1\.36\.4 kubernetes-1\.37\.1\b/,
         );
     });
 });

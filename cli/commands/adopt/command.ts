@@ -1,14 +1,14 @@
 import type { CommandDefinition } from "../../stack/command";
 import { variable } from "../../stack/files";
 
-// Read at startup, before the CLI hides the user's agent from Pulumi.
+// Read at startup, before the CLI hides the user's SSH agent from Pulumi.
 const userAgent = variable("SSH_AUTH_SOCK");
 
 export const adoptCommand: CommandDefinition = {
     name: "adopt",
     summary: "write the stack file for a cluster that already runs",
     description:
-        "Reads the running kubeadm cluster on the machines in the key hosts, and writes its settings and encrypted keys into the stack file. Lists what the file cannot express. Changes no machine. Also takes back a cluster whose state is lost.",
+        "Reads the running kubeadm cluster on the machines listed under `hosts`, and writes its settings and encrypted keys into the stack file. Lists what the file cannot express. Changes no machine. Also re-adopts a cluster whose Pulumi state is lost.",
     examples: [
         ["--stack prod --dry-run", "Check the cluster, and print the keys that would be written"],
         ["--stack prod", "Write Pulumi.prod.yaml"],

@@ -47,7 +47,7 @@ export function beyond(fields: Fields, base: unknown): Fields {
     return prune(fields, (path, value) => isSame(value, known.get(path)));
 }
 
-/** kubeadm uploads the duration 1m as 1m0s. */
+/** Compares two values. Durations are compared in seconds, because kubeadm stores 1m as 1m0s. */
 function isSame(one: Json, other: Json | undefined): boolean {
     const canonical = (value: Json | undefined): unknown =>
         typeof value === "string" && /^([\d.]+(h|m|s|ms))+$/.test(value) ? secondsOf(value) : value;

@@ -63,7 +63,7 @@ export async function adopt(stack: Stack, { dryRun, userAgent }: AdoptOptions): 
     printSection(`${dryRun ? "Would set" : "Set"} in ${name}`, yamlDocument(shown).trimEnd().split("\n"));
     printSection(dryRun ? "Would remove" : "Removed", removed);
     printSection(
-        'Not in the stack file. Unless it says "stays", adoption: manage removes it or no longer maintains it',
+        'Not in the stack file. With "adoption: manage", these are removed or unmaintained, unless marked "stays"',
         notes,
     );
     console.log(
@@ -87,7 +87,7 @@ async function openEmptyStack(stack: Stack, creates: boolean): Promise<Fields> {
         const problems = platform === "unknown" ? readStackFile(stack.name, readIfPresent(stack.file)).problems : [];
         throw new Error(
             problems[0] ??
-                `adopt needs platform: hosts and the key hosts in ${basename(stack.file)} (docs/tasks/adopt.md)`,
+                `adopt needs platform: hosts and the "hosts" key in ${basename(stack.file)} (docs/tasks/adopt.md)`,
         );
     }
     await openStack(stack, {
@@ -95,7 +95,7 @@ async function openEmptyStack(stack: Stack, creates: boolean): Promise<Fields> {
         acceptsLostState: encryptedKeys === "" || existsSync(join(stack.folder, "encryption")),
     });
     const { resources } = parseState(await pulumiOutput(stack, ["stack", "export"]));
-    // An update that the machines refused leaves resources, but no facts.
+    // An update that failed the checks on the machines leaves resources behind, but no `facts` output.
     if (resources.some(({ outputs }) => outputs?.facts !== undefined)) {
         throw new Error(`stack ${stack.name} already has a cluster; adopt needs an empty stack. Nothing was written`);
     }

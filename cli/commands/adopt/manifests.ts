@@ -61,7 +61,7 @@ export function editedFlags({ cluster }: Seen, machine: SeenMachine, component: 
     );
 }
 
-/** What a machine's static pods have beyond kubeadm-config. Names no value, since one may be a secret. */
+/** Reports static pod settings that kubeadm-config lacks. Flag values are omitted, since they may be secrets. */
 export function manifestNotes(seen: Seen, machine: SeenMachine): string[] {
     const components = Object.keys(sections) as Component[];
     const unpatched = components.filter((component) => filesIn(machine, patchesFolder + component).length === 0);

@@ -80,7 +80,7 @@ function controlPlaneTaints(seen: Seen, config: ClusterConfig): Fields {
 
 function lastingTaints(seen: Seen, machine: SeenMachine): Fields[] | string[] {
     const node = nodeOf(seen, machine);
-    // Taints that somebody added to a managed node stay theirs.
+    // On a node that pulumi-kubeadm has managed, adopt only the taints that it set, not those that others added.
     if (at(node, "metadata.annotations.pulumi-kubeadm/machine") !== undefined) {
         return textAt(node, "metadata.annotations.pulumi-kubeadm/taints").split(" ").filter(Boolean);
     }

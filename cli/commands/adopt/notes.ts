@@ -21,7 +21,7 @@ import { withoutKubeletZeros } from "./uploaded";
 
 const poolPatch = "kubeletconfiguration5pool+merge.json";
 
-/** What the cluster has, and the configuration does not describe. */
+/** Lists the settings of the running cluster that the configuration does not cover. */
 export function notesOf(seen: Seen, config: ClusterConfig): string[] {
     const lacking = (what: string): string => `the stack file lacks ${what}`;
     return [
@@ -104,7 +104,7 @@ function missingKeys(machine: SeenMachine, config: ClusterConfig): string[] {
     ]);
 }
 
-/** The labels and taints that the lost stack set. */
+/** The labels and taints that a previous stack set on the Node, and that `config` lacks. */
 function missingMarks(seen: Seen, machine: SeenMachine, config: ClusterConfig): string[] {
     const configured = [poolOf(config, machine.name), config.nodes[machine.name]].flatMap((each) => [
         ...Object.entries(each?.labels ?? {}).map((label) => label.join("=")),
@@ -131,7 +131,7 @@ function kubeletNotes({ kubelet, isOurs }: Seen, machine: SeenMachine): string[]
         .filter(([path, value]) => !expected.includes(path) && value !== "/run/systemd/resolve/resolv.conf")
         .map(
             ([path]) =>
-                `${path} in /var/lib/kubelet/config.yaml differs from kubelet-config; set it in kubelet, or for a pool`,
+                `${path} in /var/lib/kubelet/config.yaml differs from kubelet-config; set it in kubelet or workerPools`,
         );
 }
 
@@ -142,5 +142,5 @@ function containerdNotes(machine: SeenMachine): string[] {
     return [...containerdSettings(hasOurContainerd(machine) ? "" : entry(machine, "containerd"))]
         .filter(([path, value]) => (defaults.has(path) ? value !== defaults.get(path) : !isUnset(value)))
         .filter(([path, value]) => !ours.test(path) && value !== "/etc/containerd/certs.d")
-        .map(([path]) => `containerd sets ${path}; add it to the key containerd`);
+        .map(([path]) => `containerd sets ${path}; add it to the "containerd" key`);
 }

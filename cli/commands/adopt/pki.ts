@@ -18,7 +18,10 @@ export function pkiOf(seen: Seen): Fields {
     };
 }
 
-/** The keys for Secrets from version 1 upwards. After an interrupted update, only some machines have the newest. */
+/**
+ * The encryption keys for Secrets, oldest first. Uses the control plane with the most keys, because after an
+ * interrupted update only some have the newest key.
+ */
 export function encryptionKeysOf({ controlPlanes }: Seen): string[] {
     return controlPlanes.map(keysOn).sort((one, other) => other.length - one.length)[0] ?? [];
 }
@@ -37,7 +40,7 @@ export function pkiRefusals(seen: Seen): string[] {
         ...messagesOf([
             [
                 keysOn(machine).some((key, index) => key !== keys[index]),
-                "the keys for Secrets differ from those of another control plane",
+                "the encryption keys for Secrets differ from those of another control plane",
             ],
             [
                 encryptionFile in machine.entries && keysOn(machine).length === 0,

@@ -9,14 +9,14 @@ import { entry, type Seen } from "./seen";
 import { configOf, settingsOf, textsOf } from "./settings";
 import { convertUploaded } from "./uploaded";
 
-/** Keys of an earlier stack that the new one does not take over. */
+/** Config keys of a previous stack that are not copied to the new stack file. */
 export const droppedKeys = ["restoreFrom", "replace", "rotation", "pki"];
 
 export interface Plan {
     readonly refusals: readonly string[];
     /** All values of the new stack file, with secrets in plain text. */
     readonly values: Fields;
-    /** What the values do not express. */
+    /** Notes on cluster settings that `values` does not cover. */
     readonly notes: readonly string[];
 }
 

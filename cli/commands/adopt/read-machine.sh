@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints the files and facts that adoption needs, private keys included, and changes nothing.
+# Prints the files and system details that adoption needs, including private keys. Changes nothing.
 : "${ROLE:?}"
 
 main() {
@@ -35,7 +35,7 @@ read_control_plane() {
     --output 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.metadata.managedFields[*].manager}{"\n"}{end}'
 }
 
-# The cache folder cannot be created, so kubectl writes nothing.
+# --cache-dir is deliberately a path that cannot be created, so that kubectl writes nothing to the machine.
 get() {
   kubectl --kubeconfig /etc/kubernetes/admin.conf --cache-dir /dev/null/none --request-timeout 20s get "$@"
 }

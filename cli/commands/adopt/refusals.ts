@@ -25,7 +25,7 @@ import { kubeadmDnsAddress } from "./uploaded";
 const kubespray = "(a default of Kubespray)";
 const kubeletFile = "/var/lib/kubelet/config.yaml";
 
-/** Why the cluster cannot be adopted, apart from the settings that the configuration's own rules refuse. */
+/** The reasons why the cluster cannot be adopted, except those that config validation reports. */
 export function refusalsOf(seen: Seen): string[] {
     const ofMachines = [
         ...byMachine(seen.members, (each) => [...machineRefusals(each), ...containerdRefusals(each)]),
@@ -83,7 +83,7 @@ function clusterRefusals({ cluster, kubelet, kubeProxy, isOurs, machines, worklo
         ],
         [
             !isOurs && machines.some(({ name }) => name === loadBalancer),
-            `hosts: the stack would overwrite HAProxy on ${loadBalancer}; name that machine admin`,
+            `hosts: the stack would overwrite HAProxy on ${loadBalancer}; to prevent that, rename the entry to admin`,
         ],
     ]);
 }
@@ -164,7 +164,7 @@ function machineRefusals(machine: SeenMachine): string[] {
             /\/\/(localhost|127\.)/.test(entry(machine, "kubelet-server")),
             `the kubelet reaches the API through localhost ${kubespray}`,
         ],
-        ["/etc/etcd.env" in machine.entries, `etcd is a service of the host ${kubespray}`],
+        ["/etc/etcd.env" in machine.entries, `etcd runs as a host service instead of a static pod ${kubespray}`],
         [
             (lastValue(flags, "cgroup-driver") ?? yamlFile(machine, kubeletFile)["cgroupDriver"]) === "cgroupfs",
             "the kubelet uses the cgroupfs driver; change it to systemd",
@@ -176,14 +176,14 @@ function machineRefusals(machine: SeenMachine): string[] {
         [entry(machine, "kubectl") === "", "kubectl is missing; install it"],
         [
             firstFolder?.startsWith("/usr/local") === false,
-            "sudo's PATH has /usr/bin before /usr/local/bin, so the old programs would run; change secure_path",
+            "sudo's PATH has /usr/bin before /usr/local/bin, so the old binaries would be used; change secure_path",
         ],
     ]);
 }
 
 function containerdRefusals(machine: SeenMachine): string[] {
     const settings = containerdSettings(entry(machine, "containerd"));
-    // These settings came from the key `containerd`, or from files that stay.
+    // pulumi-kubeadm configured this containerd, from the config key `containerd` or from files that adoption keeps.
     if (hasOurContainerd(machine)) {
         return [];
     }

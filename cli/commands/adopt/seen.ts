@@ -10,7 +10,7 @@ export interface SeenMachine {
     readonly name: string;
     readonly address: string;
     readonly ipv6Address?: string | undefined;
-    /** The output of read-machine.sh: files by path, and facts by name. Holds private keys. */
+    /** The output of read-machine.sh: file contents by path, and command output by name. Contains private keys. */
     readonly entries: Readonly<Record<string, string>>;
 }
 
@@ -84,7 +84,7 @@ export function filesIn({ entries }: SeenMachine, prefix: string): string[] {
     return Object.keys(entries).flatMap((path) => (path.startsWith(prefix) ? path.slice(prefix.length) : []));
 }
 
-/** Ignores syntax errors, whose messages would quote the file. */
+/** Parses a machine's YAML file. Ignores syntax errors, whose messages could quote secrets from the file. */
 export function yamlFile(machine: SeenMachine, path: string): Fields {
     return fieldsOf(parseDocument(entry(machine, path), { logLevel: "silent" }).toJS());
 }

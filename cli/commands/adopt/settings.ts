@@ -22,7 +22,10 @@ export function configOf(values: Fields): ClusterConfig {
     return withDefaults("", readKeys(textsOf(values)).given);
 }
 
-/** The file's values, plus what differs in the running cluster. `live` has the keys for its uploaded documents. */
+/**
+ * The stack file's values, plus the settings that differ in the running cluster. `live` has the config keys converted
+ * from the cluster's kubeadm, kubelet and kube-proxy ConfigMaps.
+ */
 export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
     const pinned = ["clusterName", "kubernetesVersion", "keyAlgorithm"].map((key) => [key, textAt(live, key)] as const);
     // The order matters: `hardened`, for example, implies flags that must not be written out as well.
@@ -46,7 +49,7 @@ export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
     );
 }
 
-/** Also takes a map that the file has as JSON text, and flags that it has as a list. */
+/** Deep-merges `added` into `values`. In `values`, a map may also be JSON text, and extra args may be a list. */
 function merge(values: Fields, added: Fields): Fields {
     const merged = Object.entries(added).map(([key, value]): [string, Json] => {
         const read = key.endsWith("ExtraArgs") ? extraArgs : anyMap;
@@ -56,7 +59,7 @@ function merge(values: Fields, added: Fields): Fields {
 }
 
 function ownFeatures({ workloads, addons, machines }: Seen): Fields {
-    // A cluster that was adopted before may run a flannel of the user's.
+    // Check the field manager, because a previously adopted cluster may run a flannel that the user installed.
     const hasFlannel = workloads.get("kube-flannel/kube-flannel-ds")?.includes("pulumi-kubeadm") === true;
     const virtualAddress = machines
         .map((machine) => entry(machine, "virtual-address").replace(/\/.*/, ""))

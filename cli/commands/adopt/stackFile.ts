@@ -16,7 +16,7 @@ import { isEncrypted } from "../../stack/summary";
 import { at, type Fields, fieldsOf, textAt } from "./fields";
 import { droppedKeys } from "./plan";
 
-/** Decrypts the file's values one by one, since some may be from a lost passphrase. */
+/** Decrypts the stack file's values one by one, since some may have been encrypted with a lost passphrase. */
 export async function decrypt(stack: Stack, stored: Fields, folder: string): Promise<Fields> {
     const values: Record<string, Json> = {};
     const problems: string[] = [];
@@ -27,7 +27,7 @@ export async function decrypt(stack: Stack, stored: Fields, folder: string): Pro
             if (!/decrypt|cipher/.test(messageOf(error))) {
                 throw error;
             }
-            // The machines have the key of the snapshots.
+            // The snapshot encryption key need not be decrypted, because it is read from the control planes.
             if (key !== "etcdSnapshotsKey") {
                 problems.push(
                     `${key}: cannot be decrypted; set it again with npm run pulumi -- config set --secret ${key} < FILE`,

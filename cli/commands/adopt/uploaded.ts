@@ -8,18 +8,18 @@ import { type Fields, fieldsOf, prune, textAt } from "./fields";
 import type { Seen } from "./seen";
 
 const zeros: readonly Json[] = [false, 0, "", "0", "0s"];
-/** The fields of kube-proxy in which zero differs from unset. */
+/** The KubeProxyConfiguration fields for which a zero value does not mean "unset". */
 const proxyPointers =
     /^(featureGates\.|conntrack\.(maxPerCore|min|tcp.*Timeout)$|oomScoreAdj$)|\.(localhostNodePorts|masqueradeBit)$/;
 
-/** The config keys for the cluster's three documents. */
+/** Converts the cluster's ClusterConfiguration, KubeletConfiguration and KubeProxyConfiguration to config keys. */
 export function convertUploaded({ cluster, kubelet, kubeProxy }: Seen): Conversion {
     const proxy = prune(
         kubeProxy ?? { mode: "none" },
         (path, value) => value === null || (zeros.includes(value) && !proxyPointers.test(path)),
     );
     const fields = prune(cluster, (path) => ["etcd.local.imageTag", "proxy.disabled"].includes(path));
-    // Where a field is unset, upstream's default applies, which differs from that of a stack.
+    // Fill in the upstream defaults for unset fields, where pulumi-kubeadm has different defaults.
     return convert([
         { kind: "ClusterConfiguration", fields: { encryptionAlgorithm: "RSA-2048", ...fields } },
         { kind: "KubeletConfiguration", fields: { seccompDefault: false, ...withoutKubeletZeros(kubelet) } },
@@ -27,7 +27,10 @@ export function convertUploaded({ cluster, kubelet, kubeProxy }: Seen): Conversi
     ]);
 }
 
-/** The kubelet's document omits most unset fields, so any other zero was set on purpose. */
+/**
+ * Removes the zero values that stand for unset fields in a stored KubeletConfiguration. Most unset fields are omitted
+ * there, so any other zero was set on purpose.
+ */
 export function withoutKubeletZeros(kubelet: Fields): Fields {
     return prune(
         kubelet,
@@ -39,7 +42,7 @@ export function withoutKubeletZeros(kubelet: Fields): Fields {
     );
 }
 
-/** The tenth address of the Service subnet. */
+/** kubeadm's cluster DNS address: the tenth address of the Service subnet. */
 export function kubeadmDnsAddress(cluster: Fields): string {
     const subnet = textAt(cluster, "networking.serviceSubnet")
         .split(",")
@@ -48,7 +51,7 @@ export function kubeadmDnsAddress(cluster: Fields): string {
     return octets.map((octet, index) => (index === 3 ? octet + 10 : octet)).join(".");
 }
 
-/** What kubeadm and the program add without any key. */
+/** The settings that kubeadm and pulumi-kubeadm apply by default, and that therefore need no config key. */
 export function impliedSettings(cluster: Fields): Fields {
     return {
         imageRepository: "registry.k8s.io",

@@ -2,7 +2,7 @@ import { capture } from "../../stack/process";
 
 export const gatewayClass = "traefik";
 const classes = "gatewayclasses.gateway.networking.k8s.io";
-/** What the core tests create outside of their namespaces, and those namespaces. */
+/** The cluster-scoped objects that the core tests create, including their namespaces. */
 const testObjects = [
     `${classes}/gatewayclass-observed-generation-bump`,
     ...["infra", "app-backend", "web-backend"].map((name) => `namespace/gateway-conformance-${name}`),
@@ -45,7 +45,7 @@ export class GatewayCluster {
         }
     }
 
-    /** The image of the cluster's own CoreDNS, which the nodes can get. Empty if there is none. */
+    /** The cluster's CoreDNS image, which is known to be available to the nodes. Empty if there is none. */
     corednsImage(): Promise<string> {
         return this.get(
             "jsonpath={.spec.template.spec.containers[0].image}",

@@ -6,7 +6,7 @@ import { messageOf } from "../../../config/values/readers";
 import { gatewayClass, type GatewayCluster } from "./gatewayCluster";
 
 export interface GatewayRun {
-    /** The folder of the suite's program. */
+    /** The folder that contains the gateway-conformance binary. */
     readonly programs: string;
     readonly log: string;
     /** Where nodes pull the echo server; undefined for upstream's image. */
@@ -39,7 +39,7 @@ export async function runGatewayTests(cluster: GatewayCluster, run: GatewayRun):
     }
 }
 
-/** Returns whether the program succeeded. A signal stops only the program, so that the cleanup still runs. */
+/** Runs the test binary and returns whether it passed. A signal stops only the binary, so that cleanup still runs. */
 async function runProgram({ programs, log }: GatewayRun, flags: readonly string[]): Promise<boolean> {
     const output = openSync(log, "w", 0o600);
     const child = spawn(join(programs, "gateway-conformance"), flags, { stdio: ["ignore", output, output] });

@@ -26,5 +26,5 @@ export function refusalOf({ parallel, whole, only, yes }: Request, described: De
     }
     return yes
         ? undefined
-        : `the suite evicts pods and fills nodes, so it disturbs applications; add --yes if ${described.clusterName} may be disturbed`;
+        : `the suite evicts pods and fills nodes, which disrupts workloads; add --yes to run it on ${described.clusterName} anyway`;
 }

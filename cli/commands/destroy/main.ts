@@ -68,11 +68,11 @@ export async function destroy(stack: Stack, options: DestroyOptions): Promise<nu
 }
 
 /**
- * An unfinished adoption always keeps the cluster: a failed update with `adoption: manage` may have claimed some
- * machines, which `pulumi destroy` would reset.
+ * Whether to remove only the stack and leave the cluster running. Always true during an adoption: a failed update with
+ * `adoption: manage` may have marked some machines as owned by the stack, and `pulumi destroy` would reset those.
  */
 function shouldKeepCluster({ platform, isAdopting }: StackSummary, { keepCluster }: DestroyOptions): boolean {
-    // npm takes the flag for itself in `npm stop --keep-cluster`.
+    // In `npm stop --keep-cluster`, npm consumes the flag and sets this variable instead.
     const isAsked = keepCluster === true || process.env["npm_config_keep_cluster"] === "true";
     if (isAsked && platform !== "hosts") {
         throw new Error(

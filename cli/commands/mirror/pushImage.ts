@@ -68,7 +68,7 @@ function hostOf({ host, protocol }: URL): string {
     return /[.:]/.test(host) ? host : `${host}:${protocol === "https:" ? 443 : 80}`;
 }
 
-/** Whether offline/build-addon.sh has marked the archive. */
+/** Whether the image archive was built by offline/build-addon.sh, which adds a marker file to it. */
 async function isOfflineBuild(archive: string): Promise<boolean> {
     const { exitCode, stdout, stderr } = await capture("tar", ["-tf", archive]);
     if (exitCode !== 0) {

@@ -13,7 +13,10 @@ import { describeFix } from "./plan";
 import { rerunSteps } from "./rerunSteps";
 import { actOn, machineNamed, type Target } from "./target";
 
-/** Makes the fixes in order, and returns whether all succeeded. A failure does not stop the others, which may cure it. */
+/**
+ * Applies the fixes in order, and returns whether all succeeded. Continues after a failure, since a later fix may
+ * remove its cause.
+ */
 export async function applyFixes(fixes: readonly Fix[], target: Target): Promise<boolean> {
     const failures: unknown[] = [];
     const report = (error: unknown): void => {

@@ -4,7 +4,7 @@ import type { RepairOptions } from "./main";
 
 export const repairCommand: CommandDefinition = {
     name: "repair",
-    summary: "restore what status finds deleted, edited or stopped",
+    summary: "restore what status reports as deleted, edited or stopped",
     description:
         "Shows how it would restore the configured state, asks for confirmation, and changes only what is wrong. It deletes no data and leaves your own objects alone; for those it prints advice.",
     examples: [
@@ -14,7 +14,7 @@ export const repairCommand: CommandDefinition = {
     ],
     exitCodes: {
         0: "the cluster is healthy",
-        1: "something is still wrong, also if pending changes in the stack prevented its repair",
+        1: "a problem remains, for example because unapplied changes to the stack blocked its repair",
         2: "something could not be checked, or the repair could not start or was not confirmed",
     },
     errorCode: 2,

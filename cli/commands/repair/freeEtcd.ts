@@ -3,7 +3,7 @@ import type { EtcdAction } from "./target";
 
 export type Members = readonly (EtcdMember & { readonly name: string })[];
 
-/** The operations on etcd that freeing its space uses. */
+/** The etcd operations that `freeEtcd` needs. */
 export interface Etcd {
     members(): Promise<Members>;
     act(member: string, action: EtcdAction): Promise<void>;

@@ -17,8 +17,8 @@ export function nodePatch({ labels, taints }: NodeSettings, { metadata: { resour
 }
 
 /**
- * Transfers the edited fields to the field manager of the object's step. Server-side apply removes only its own fields,
- * so without this an added field would survive the step.
+ * Transfers the edited fields to the field manager that normally applies the object. Server-side apply removes only
+ * fields that its manager owns, so a field that someone else added would otherwise remain.
  */
 export function takeOverPatch(object: OwnedObject, live: LiveObject): object {
     const { manager, manifest } = object;

@@ -1,8 +1,8 @@
 import { nameOf, type Preview, typeOf } from "../../review/preview";
 
 /**
- * The resources that an update would change for other reasons than a repair. Steps that only run again with the same
- * script and values do not count, since an interrupted repair leaves those.
+ * The resources that an update would change for reasons other than a repair. Commands that would only rerun with the
+ * same script and values are ignored, since an interrupted repair leaves such reruns pending.
  */
 export function pendingChanges({ steps, plan }: Preview): string[] {
     const changes = steps.filter(({ op, urn }) => {
@@ -16,7 +16,7 @@ export function pendingChanges({ steps, plan }: Preview): string[] {
             deletes?: string[];
         };
         const inputs = [...Object.keys({ ...adds, ...updates }), ...deletes];
-        // The values of these steps contain the ID of the step before them.
+        // The inputs of the sysctl Commands contain the preceding Command's ID, so they change whenever it reruns.
         const isFollower = /-sysctls(-globs)?$/.test(urn) && op === "update";
         const isRerun = op.includes("replace") && rerunnable.test(urn) && inputs.every((name) => name === "triggers");
         const isStep = typeOf(urn).startsWith("command:") && /kubeadm:(index|platforms):/.test(urn);
@@ -25,5 +25,5 @@ export function pendingChanges({ steps, plan }: Preview): string[] {
     return [...new Set(changes.map(({ urn }) => nameOf(urn)))];
 }
 
-/** The steps that a repair runs, and those that follow them. Replacing others can remove a node. */
+/** The Commands that a repair reruns, directly or through triggers. Replacing any other Command can remove a node. */
 const rerunnable = /-(prepare|settle|membership|rollout|haproxy|address|declare|dns|apply|start|serve|install)$/;

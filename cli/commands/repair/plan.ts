@@ -1,7 +1,10 @@
 import type { Finding } from "../../health/finding";
 import type { Fix } from "../../health/fix";
 
-/** Services come before etcd, and etcd before anything that writes to the API. Pulumi orders the steps itself. */
+/**
+ * The order of fixes: systemd services, then etcd, then anything that writes to the API. Pulumi orders the fixes of
+ * kind "step" among themselves.
+ */
 const order = ["forget", "start", "etcd", "grant-admin", "register", "node", "pod", "object", "step"];
 
 /** The fixes for these findings, each once and in a safe order. Findings that were already `attempted` are skipped. */
@@ -14,7 +17,7 @@ export function planRepair(findings: readonly Finding[], attempted: readonly Fin
         if (fix.kind !== "machine") {
             return order.indexOf(fix.kind);
         }
-        // A kubelet that starts earlier would register its Node before the pod network is reset.
+        // If the Node was deleted, start its kubelet later, or it would register before the pod network is reset.
         return order.indexOf(fix.target === "kubelet" && deleted.includes(fix.machine) ? "node" : fix.action);
     };
     return [...new Map(fixes.map((fix) => [JSON.stringify(fix), fix])).values()].sort(

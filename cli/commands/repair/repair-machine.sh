@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes one repair on a machine, for damage that the steps of an update cannot fix by themselves.
+# Performs one repair on a machine, for damage that rerunning the scripts of `pulumi up` cannot fix.
 : "${DO:?}" "${TARGET?}"
 
 main() {
@@ -24,8 +24,8 @@ start_unit() {
   systemctl start --no-block "$TARGET"
 }
 
-# The new Node gets another podCIDR, and pods cannot start while flannel's bridge has the old one. Kubernetes deletes
-# the pods of a missing Node after about a minute.
+# Registers a deleted Node again, once Kubernetes has deleted its pods (after about a minute). Removes flannel's bridge,
+# because the new Node gets a different podCIDR and pods cannot start while the bridge has the old one.
 register_node() {
   ! as_kubelet get node "$NODE" >/dev/null 2>&1 || return 0
   wait_for 180 "the pods of the deleted Node to be removed" has_no_pods ||
@@ -54,7 +54,8 @@ direct_kubectl() {
   KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl NO_PROXY="*" no_proxy="*" kubectl --request-timeout 10s "$@"
 }
 
-# Uses a certificate of the group system:masters, which bypasses RBAC. It lasts five minutes and is never on disk.
+# Uses a certificate of the group system:masters, which bypasses RBAC. The certificate expires after five minutes and is
+# never written to disk.
 grant_admin() {
   local config
   config=$(kubeadm kubeconfig user --client-name pulumi-kubeadm-repair --org system:masters --validity-period 5m \

@@ -5,7 +5,7 @@ import { describeFix, planRepair } from "./plan";
 /** The operations on a cluster that a repair uses. */
 export interface Repairable {
     check(): Promise<readonly Finding[]>;
-    /** False ends the repair without a change. */
+    /** Asks the user for confirmation. If it returns false, the repair stops without changing anything. */
     confirm(): Promise<boolean>;
     /** Returns whether all fixes succeeded. */
     apply(fixes: readonly Fix[]): Promise<boolean>;
@@ -15,7 +15,7 @@ export interface Repairable {
 
 /** One repair can reveal more damage: the addons, for example, are unknown while the API server is down. */
 const mostRounds = 4;
-/** How often the cluster is checked while it recovers from a round. */
+/** The maximum number of health checks while waiting for the cluster to recover after a round of fixes. */
 const mostChecks = 30;
 
 /** Repairs the cluster, and returns the exit code. */

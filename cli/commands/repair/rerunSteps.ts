@@ -15,15 +15,16 @@ import { pendingChanges } from "./pendingChanges";
 import type { Target } from "./target";
 
 /**
- * Runs steps again with `pulumi up --replace`, which gives them their usual order, quorum checks and lock. `paths` are
- * the objects that they should restore. Throws if the update would also change something else.
+ * Reruns Command resources with `pulumi up --replace`, so that the usual order, quorum checks and lock apply. `paths`
+ * are the API paths of the objects to restore. Throws if the update would also change something else.
  */
 export async function rerunSteps(steps: readonly string[], paths: readonly string[], target: Target): Promise<void> {
     const { stack, access, described, say } = target;
     const urns = steps.flatMap((step) => described.inventory?.urnOf(step) ?? []);
     const objects = described.inventory?.objects.filter(({ path }) => paths.includes(path)) ?? [];
     if (objects.some(({ manager }) => manager === "kubeadm")) {
-        // Without these checksums, `settle` runs kubeadm's phases again, also in an update that the user runs.
+        // Removing these checksums makes a control plane's `settle` script rerun kubeadm's phases the next time that it
+        // runs, whether in this repair or in a later update.
         await patchObject(access, pathOf(stubOf("ConfigMap", "kubeadm-config")), () =>
             withoutAnnotations("pulumi-kubeadm/described", "pulumi-kubeadm/addons"),
         );
@@ -43,19 +44,19 @@ export async function rerunSteps(steps: readonly string[], paths: readonly strin
 }
 
 async function refuseOtherChanges({ stack }: Target, urns: readonly string[]): Promise<void> {
-    // Without --replace, which would make the plan list all inputs of these steps as new.
+    // Preview without --replace, which would make the plan list all inputs of the replaced Commands as new.
     const preview = await previewStack(stack);
     const { refused } = reviewOf(stack.name, preview);
     if (refused.length > 0 || preview.plan === undefined) {
-        throw new Error(["no step was run, because the preview fails:", ...refused].join("\n  "));
+        throw new Error(["the repair did not run pulumi up, because the preview fails:", ...refused].join("\n  "));
     }
     const pending = pendingChanges(preview);
     if (pending.length > 0) {
         const flags = urns.map((urn) => ` --replace ${quote(urn)}`).join("");
         throw new Error(
-            `no step was run, because the update would also change ${pending.slice(0, 3).join(", ")}${pending.length > 3 ? " and more" : ""}.\n` +
+            `the repair did not run pulumi up, because the update would also change ${pending.slice(0, 3).join(", ")}${pending.length > 3 ? " and more" : ""}.\n` +
                 "See npm run review. Revert or apply those changes, then repair again.\n" +
-                `If the damage makes that update fail: npm start --${flags}`,
+                `If that update fails because of the unrepaired problems, run: npm start --${flags}`,
         );
     }
 }

@@ -11,7 +11,7 @@ import { prometheus } from "./prometheus";
 import { type Status, statusOf } from "./status";
 import { text } from "./text";
 
-/** Prints the cluster's status, writes it as a page, and returns the exit code. */
+/** Prints the cluster's status, writes it as an HTML page, and returns the exit code. */
 export async function showStatus(stack: Stack, options: Options): Promise<number> {
     const opened = await openWithInventory(stack);
     const seen = await (options.server === undefined

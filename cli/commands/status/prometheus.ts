@@ -35,7 +35,7 @@ export function prometheus(status: Status): string {
         ...gauge("snapshot_timestamp_seconds", "When the machine's newest etcd snapshot was taken.", snapshots),
         ...gauge(
             "certificate_expiry_timestamp_seconds",
-            "When the machine's first certificate expires.",
+            "The earliest expiry time of the machine's certificates.",
             expiries(status),
         ),
     ];

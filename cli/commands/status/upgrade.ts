@@ -23,7 +23,8 @@ export function upgradeFindings(to: string, facts: Facts, described: Described, 
             ? `${name} runs etcd ${version}, and at least ${etcdMinimum} is required; run npm start with the current version first`
             : [];
     });
-    // The recorded settings lack secrets such as files. Problems that the running version has too result from that.
+    // The settings in the stack outputs omit secrets, such as files, which causes false validation errors. So ignore
+    // the errors that also occur with the running version.
     const withoutVersions = (text: string): string => text.replaceAll(/\b1\.\d+[\w.-]*/g, "");
     const known = settingProblems(facts, from).map(withoutVersions);
     const settings = settingProblems(facts, to).filter((text) => !known.includes(withoutVersions(text)));

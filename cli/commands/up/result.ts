@@ -33,7 +33,7 @@ export async function showResult(stack: Stack): Promise<void> {
         cluster.facts.adoption === "observe"
             ? [
                   "manage      the cluster is only observed; set adoption to manage in",
-                  `let go      ${npm} stop, which leaves the cluster running`,
+                  `detach      ${npm} stop, which leaves the cluster running`,
               ]
             : ["change      edit", `stop        ${npm} stop`];
     console.log(`

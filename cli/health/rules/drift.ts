@@ -36,7 +36,7 @@ function changed(machine: DescribedMachine, { path, state }: ChangedFile): Findi
             section: "drift",
             subject,
             what: `${path} is a static pod that is not in the configuration`,
-            repair: `the kubelet runs every manifest in that folder, including backup copies; unless it is intended: mv ${quote(path)} /root, on the machine`,
+            repair: `the kubelet runs every manifest in that folder, including backup copies; if you do not want this pod: mv ${quote(path)} /root, on the machine`,
         };
     }
     return {

@@ -33,7 +33,7 @@ export function expectationsOf(
     if (role !== "control-plane" && role !== "worker") {
         return { files: data, sysctls: {} };
     }
-    // The kernel reports other values, such as hexadecimal ones and port ranges, in a form of its own.
+    // Compare only decimal integers. The kernel reformats other values, such as hexadecimal numbers and port ranges.
     const comparable = Object.entries(inventory?.sysctls ?? {})
         .map(([key, value]) => [key, String(value)] as const)
         .filter(([key, value]) => /^[\w.-]+$/.test(key) && /^(0|[1-9]\d*)$/.test(value));
@@ -84,7 +84,10 @@ export const installationRule: Rule = (described, seen) =>
         ];
     });
 
-/** Empty for a file of flannel if its pod is not ready, since that is the cause and other rules report it. */
+/**
+ * The fixes that restore a missing file. There are none for a flannel file while flannel's pod is not ready: the pod is
+ * then the cause, and other rules report it.
+ */
 function restore(path: string, machine: DescribedMachine, seen: Observation): Fix[] {
     if (flannelFiles.includes(path)) {
         return (valueOf(seen.api)?.addonPods ?? [])

@@ -6,7 +6,7 @@ import { repairedBy, rerun } from "../fix";
 import { valueOf } from "../result";
 import type { Rule } from "./rule";
 
-/** The labels and taints that a Node must have. Steps find the control planes by the label that kubeadm gives them. */
+/** The labels and taints that a Node must have. Includes kubeadm's control-plane label, which scripts select by. */
 export function requiredSettings({ inventory }: Described, { name, role }: DescribedMachine): NodeSettings {
     const { labels = {}, taints = [] } = inventory?.nodes.get(name) ?? {};
     const ofRole = role === "control-plane" ? { "node-role.kubernetes.io/control-plane": "" } : {};

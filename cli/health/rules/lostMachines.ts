@@ -6,7 +6,7 @@ import type { Rule } from "./rule";
 
 /**
  * Reports machines that must join the cluster again. They are not repaired in place: an etcd member that starts without
- * its data could found a second, empty cluster.
+ * its data could bootstrap a second, empty cluster.
  */
 export const lostMachineRule: Rule = (described, seen) => {
     const { machines, etcdMembers } = described;

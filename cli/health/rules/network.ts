@@ -35,7 +35,7 @@ export const networkRule: Rule = (described, seen) => {
     ];
 };
 
-/** A Node that was deleted and has registered again gets another podCIDR. */
+/** Reports a cni0 bridge whose subnet is not the Node's podCIDR, as happens when a deleted Node registers again. */
 function staleBridge(subject: string, seen: Observation): Finding[] {
     const actual = reportOf(seen, subject)?.bridgeSubnet;
     const assigned = valueOf(seen.api)?.nodes.find(({ name }) => name === subject)?.registration?.podSubnet;

@@ -47,7 +47,7 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
     ];
 };
 
-/** False where metrics-server.sh and settle-dns.sh leave an object out on purpose. */
+/** Whether an object should exist. False if metrics-server.sh or settle-dns.sh deliberately does not create it. */
 function isExpected({ step }: OwnedObject, live: Objects): boolean {
     if (step.startsWith("metrics-server-")) {
         const service = live.get(metricsApiPath)?.spec?.service;
@@ -60,7 +60,7 @@ function isExpected({ step }: OwnedObject, live: Objects): boolean {
 
 function objectFindings(object: OwnedObject, live: LiveObject | undefined): Finding[] {
     const { title, path, step, manager } = object;
-    // `dns` copies the CoreDNS pods to each node, and waits until kubeadm's addons are ready.
+    // Also rerun the `dns` Command, which runs CoreDNS on each node and waits until kubeadm's addons are ready.
     const steps = manager === "kubeadm" ? [step, "dns"] : [step];
     const fixes: Fix[] = [{ kind: "object", path }, ...steps.map((name) => ({ kind: "step" as const, name }))];
     if (live === undefined) {
@@ -69,7 +69,7 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
     const { annotations = {} } = live.metadata;
     const edits = editsOf(object, live).map((edit) => ({ ...edit, name: fieldName(edit.path) }));
     const outermost = edits.filter(({ name }) => !edits.some((other) => name.startsWith(`${other.name}.`)));
-    // Scaling to 0 leaves the field without a manager.
+    // Scaling to 0 leaves spec.replicas without a field manager, so `editsOf` does not detect it.
     const hasReplicas =
         object.manifest.spec?.replicas !== undefined || (manager === fieldManager && !object.allowsEdits);
     const isStopped = hasReplicas && live.spec?.replicas === 0;
@@ -77,7 +77,7 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
         ...new Set(outermost.map((edit) => `${edit.name} by ${edit.manager}`)),
         ...(isStopped ? ["spec.replicas set to 0"] : []),
         ...removedFields(object, live).map((name) => `${name} removed`),
-        ...(repairingAnnotation in annotations ? ["its repair has not finished"] : []),
+        ...(repairingAnnotation in annotations ? ["an earlier repair has not finished"] : []),
     ];
     if (changes.length === 0 || annotations[ignoreAnnotation] === "true") {
         return [];
@@ -89,11 +89,11 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
             "updates keep this edit; to discard it: npm run kubectl -- delete configmap --namespace kube-system coredns; npm run repair";
         return [{ ...drift, severity: "note", what, repair }];
     }
-    const advice = "an update may overwrite the edit too, so to keep it, put it into the configuration";
+    const advice = "to keep the edit, add it to the configuration, since an update may also overwrite it";
     return [{ ...drift, what, ...repairedBy(fixes, advice) }];
 }
 
-/** A workload of a chart or manifest that lacks pods. While some pods serve, this is only a note. */
+/** Reports a chart's or manifest's workload that has unavailable pods. It is only a note if some are available. */
 function unavailableWorkload({ title, manager, manifest }: OwnedObject, live: LiveObject | undefined): Finding[] {
     if (live === undefined || manager !== fieldManager || !workloadKinds.includes(manifest.kind)) {
         return [];

@@ -6,11 +6,14 @@ import type { Disk } from "../report";
 import type { Rule } from "./rule";
 
 const gibibyte = 1024 ** 3;
-/** The kubelet starts to evict pods at 15 %. With more free bytes than these, a low ratio is only a note. */
+/**
+ * Thresholds for free disk space. `ratio` is above the 15 % at which the kubelet starts to evict pods. A disk below
+ * `ratio` gets only a note if it still has `bytes` free.
+ */
 const leastFree = { ratio: 0.2, bytes: 10 * gibibyte, inodeRatio: 0.1 };
 const skewSeconds = 5;
 
-/** Reports what endangers the next change: full disks, wrong clocks, and objects of the user that block it. */
+/** Reports risks to the next update: full disks, clock skew, and objects such as webhooks that could block it. */
 export const riskRule: Rule = (described, seen, limits) => [
     ...described.machines.flatMap(({ name }) =>
         (reportOf(seen, name)?.disks ?? []).flatMap((disk) => space(name, disk)),
@@ -22,7 +25,7 @@ export const riskRule: Rule = (described, seen, limits) => [
 const objects: Rule = (described, { risks = { value: [] } }, { upgradeTo }) => {
     const finding = { section: "risks", subject: "cluster" } as const;
     if ("problem" in risks) {
-        const what = `webhooks, budgets and APIServices could not be read: ${risks.problem}`;
+        const what = `webhooks, PodDisruptionBudgets and APIServices could not be read: ${risks.problem}`;
         return [{ ...finding, severity: "unknown", what, repair: "check the API servers" }];
     }
     return risks.value.map((risk) => {

@@ -1,6 +1,6 @@
 import type { Rule } from "./rule";
 
-/** Reminds of a key rotation that is not finished. */
+/** Reports an unfinished key rotation. */
 export const rotationRule: Rule = ({ unfinishedRotation }) => {
     if (unfinishedRotation === undefined) {
         return [];

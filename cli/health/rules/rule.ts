@@ -6,7 +6,7 @@ import type { Observation } from "../observation";
 export interface Limits {
     /** A certificate that expires in fewer days is reported. */
     readonly certificateDays: number;
-    /** A Kubernetes version. What would stop the upgrade to it is reported as wrong. */
+    /** The Kubernetes version of a planned upgrade. Anything that would block it gets the severity "wrong". */
     readonly upgradeTo?: string;
 }
 

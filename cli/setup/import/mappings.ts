@@ -115,7 +115,7 @@ const cluster: Mappings = {
  * named `node`.
  */
 function registration(role: "controlPlane" | "worker", node: string): Mappings {
-    const forRole = `now applies to all ${role === "worker" ? "nodes of the pool worker" : "control planes"}`;
+    const forRole = `now applies to all ${role === "worker" ? "nodes of the default worker pool" : "control planes"}`;
     return {
         bootstrapTokens: ownTokens,
         discovery: ownTokens,

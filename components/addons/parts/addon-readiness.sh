@@ -45,7 +45,7 @@ addon_is_ready() {
   IFS='|' read -r generation observed desired updated selector manual <<<"$status"
   [[ $generation == "$observed" ]] || ! echo "kube-controller-manager has not processed the change" || return 1
   [[ $desired -gt 0 && $manual != OnDelete && $manual != true ]] || return 0
-  # In its first seconds, every rollout has no new pod on a Ready node.
+  # Allow the rollout 20 s to schedule a new pod on a Ready node, before concluding that it cannot.
   ((SECONDS >= began + 20)) || is_early=1
   nodes=$(kubectl get nodes --output 'jsonpath={range .items[*]} {.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{end}') || return 1
   if ((updated == 0)); then

@@ -21,7 +21,7 @@ const installChart = new Script(
     "pinned.sh",
 );
 
-/** Everything with a side effect that installing or removing a release needs. */
+/** The I/O operations that are needed to install or remove a release. */
 export interface AdminClient {
     /** Returns kubectl's stdout, or throws with its stderr. `objects` are passed as `--filename -`. */
     kubectl(args: readonly string[], objects?: readonly KubernetesObject[]): Promise<string>;

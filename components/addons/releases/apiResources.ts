@@ -53,7 +53,7 @@ export interface Located {
     readonly path: string;
 }
 
-/** Objects of a kind that the cluster does not serve cannot exist, and are left out. */
+/** Finds each object's API version and path. Omits objects of a kind that the cluster does not serve. */
 export function locate(objects: readonly KubernetesObject[], served: ApiResources): Located[] {
     return objects.flatMap((object) => {
         const resource = served.get(groupKind(object));

@@ -7,11 +7,11 @@ import type { DefaultClass, ManifestRelease } from "./release";
 import { refuseUnusedSecrets, render } from "./render";
 import { waitUntilReady } from "./waitUntilReady";
 
-/** Errors that end once a new CRD is served, or a new webhook runs. */
+/** Transient errors that occur until a new CRD is served or a new webhook is running. */
 const starting = /failed calling webhook|no matches for kind|could not find the requested resource/;
 const conflict = /Apply failed with \d+ conflict/;
 
-/** Applies a release's objects and returns them. Objects that it no longer has are deleted only once the rest is ready. */
+/** Applies a release's objects and returns them. Prunes obsolete objects only after the workloads are ready. */
 export async function applyManifests(
     release: ManifestRelease,
     records: readonly ReleaseRecord[],
@@ -27,7 +27,7 @@ export async function applyManifests(
         ...(release.yieldsToOthers ? upgradedCrds(live, wanted) : []),
     ];
     if (taken.length > 0 && release.yieldsToOthers) {
-        api.client.warn(`left as it is, because someone else has installed or upgraded ${titlesOf(taken)}`);
+        api.client.warn(`not applied, because someone else has installed or upgraded ${titlesOf(taken)}`);
         await api.saveRecord({ name, objects: [] });
         return [];
     }
@@ -41,7 +41,7 @@ export async function applyManifests(
     const before = records.find((each) => each.name === name);
     const record = { name, objects: before?.objects ?? [], retainedKinds };
     const dropped = without(record.objects, objects);
-    // A class that was deleted by hand is installed anew, and may become the default again.
+    // A manually deleted IngressClass or StorageClass is reinstalled, and may become the default again.
     const hasClass = defaultClass === undefined || classes.some(({ metadata }) => metadata.name === defaultClass.name);
     const isInstalled = before?.isInstalled === true && hasClass;
     await api.saveRecord({ ...record, objects: [...objects, ...dropped], isInstalled });
@@ -68,7 +68,7 @@ function takeoverProblem(name: string, taken: readonly KubernetesObject[], recor
     const owner = records.find((record) => record.name !== name && without(taken, record.objects).length === 0);
     return owner === undefined
         ? `someone else has installed ${titlesOf(taken)}; remove that installation, or remove ${name} from the configuration`
-        : `the entry ${owner.name} has ${titlesOf(taken)}; to move an object, remove it there in an update of its own`;
+        : `the entry ${owner.name} manages ${titlesOf(taken)}; first remove them from it in a separate update`;
 }
 
 async function objectsOf(

@@ -4,9 +4,9 @@ import { type KubernetesObject, referenceTo } from "./objects";
 import { deletionRounds, type ReleaseRecord } from "./ownership";
 import { fieldManager, ownerKey } from "./release";
 
-/** The kubectl calls of releases. */
+/** The kubectl operations that install and remove releases. */
 export class ClusterApi {
-    /** As of the last `discover`. */
+    /** The kinds that the API server listed in the last call of `discover`. */
     served: ApiResources = new Map();
 
     constructor(readonly client: AdminClient) {}
@@ -19,7 +19,7 @@ export class ClusterApi {
         }
     }
 
-    /** Those of the objects that exist, as the cluster has them. */
+    /** Fetches the live version of each object, and omits objects that do not exist. */
     async get(objects: readonly KubernetesObject[]): Promise<KubernetesObject[]> {
         const references = locate(objects, this.served).map(({ object }) => object);
         const args = ["get", "--ignore-not-found", "--show-managed-fields", "--output", "json"];
@@ -35,7 +35,7 @@ export class ClusterApi {
         await this.each(["apply", "--server-side", ...flags], objects);
     }
 
-    /** Uses another field manager than `apply`, so later updates leave the annotation alone. */
+    /** Sets an annotation with a different field manager than `apply` uses, so that later applies preserve it. */
     async annotate(objects: readonly KubernetesObject[], annotation: string): Promise<void> {
         await this.each(["annotate", "--overwrite", annotation], objects.map(referenceTo));
     }
@@ -44,14 +44,14 @@ export class ClusterApi {
         await this.each(["delete", "--ignore-not-found", "--timeout", "300s"], objects.map(referenceTo));
     }
 
-    /** Deletes those of the objects that still belong to the release and are not retained. */
+    /** Deletes the objects, except those that the release no longer owns or that must be kept, such as PVCs. */
     async prune(record: ReleaseRecord, objects: readonly KubernetesObject[]): Promise<void> {
         for (const round of deletionRounds(record, await this.get(objects))) {
             await this.delete(round);
         }
     }
 
-    /** The records of all releases, oldest first. */
+    /** Reads the ConfigMaps that track what each release has applied, oldest first. */
     async records(): Promise<ReleaseRecord[]> {
         const flags = [
             "--namespace",

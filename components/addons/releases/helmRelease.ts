@@ -20,7 +20,7 @@ export async function installChart(release: ChartRelease, api: ClusterApi): Prom
     if ((await api.get([namespaceObject(namespace)])).length === 0) {
         await api.apply([namespaceObject(namespace)], false);
     }
-    // Helm would delete those that the new chart or values no longer have.
+    // Mark PVCs, PVs, CRDs and namespaces to be kept. Helm would delete them if the chart no longer renders them.
     const retained = await api.get(objectsOf(before, namespace, api).filter(isRetained));
     await api.annotate(
         retained.filter((object) => isOwn(record, object)),
@@ -30,7 +30,8 @@ export async function installChart(release: ChartRelease, api: ClusterApi): Prom
         `--labels=${ownerKey}=${name}`,
         `--timeout=${release.timeoutSeconds}s`,
         "--history-max=5",
-        // An installation also applies the chart's `crds` folder, without checking who owns those CRDs.
+        // Force conflicts only on upgrades. A first install also applies the chart's `crds` folder, and could overwrite
+        // CRDs that someone else owns.
         ...(release.forceConflicts && before.length > 0 ? ["--force-conflicts"] : []),
     ]);
     await api.discover();
@@ -39,7 +40,7 @@ export async function installChart(release: ChartRelease, api: ClusterApi): Prom
     return objects;
 }
 
-/** Unlike `helm uninstall`, this keeps claims and CRDs, and runs no hooks, which often delete data. */
+/** Removes a chart. Unlike `helm uninstall`, it keeps PVCs and CRDs, and skips hooks, since they often delete data. */
 export async function removeChart(record: ReleaseRecord, namespace: string, api: ClusterApi): Promise<void> {
     const revisions = await revisionsOf(record.name, namespace, api);
     if (!isForeign(record.name, revisions)) {

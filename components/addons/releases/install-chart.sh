@@ -39,7 +39,7 @@ upgrade() {
     put_file "$home/values-$index.yaml" 0600 "${VALUES[$index]}"
     values+=(--values "$home/values-$index.yaml")
   done
-  # The program reports the failure. The chart's notes on stdout may contain secrets.
+  # Leave error reporting to the Pulumi program. Discard stdout, because the chart's notes may contain secrets.
   trap - ERR
   HOME=$home NO_PROXY="*" no_proxy="*" "$programs/linux-$(architecture)/helm" upgrade "$RELEASE" "$1" --install \
     --kubeconfig "$home/kubeconfig" --namespace "$NAMESPACE" --reset-values "${FLAGS[@]}" "${values[@]}" >/dev/null

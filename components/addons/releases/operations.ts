@@ -55,7 +55,10 @@ export async function removeOtherReleases(names: readonly string[], client: Admi
     }
 }
 
-/** Helm cannot move a release, and removing the old one first would uninstall it even if the new one fails. */
+/**
+ * Refuses to move a chart to another namespace, or to switch between a chart and manifests. That would require
+ * uninstalling the release first, which leaves nothing running if the new installation fails.
+ */
 async function refuseMove(release: Release, records: readonly ReleaseRecord[], api: ClusterApi): Promise<void> {
     const { name } = release;
     const { chartNamespace, objects = [] } = records.find((record) => record.name === name) ?? {};
@@ -70,7 +73,7 @@ async function refuseMove(release: Release, records: readonly ReleaseRecord[], a
     }
 }
 
-/** A report in the format of prelude.sh, unless a script has already written one. */
+/** Formats an error like `fail` in prelude.sh, unless `seen` already has that format. */
 function failure(subject: string, seen: string, repair: string): Error {
     const lines = seen
         .trim()

@@ -6,7 +6,7 @@ import { fieldManager, ownerKey } from "./release";
 /** What a release has applied. It is stored in the cluster, so it is correct after a failed update and after a restore. */
 export interface ReleaseRecord {
     readonly name: string;
-    /** Set for a chart, whose objects Helm records. */
+    /** Set only for a chart. Helm tracks a chart's objects itself. */
     readonly chartNamespace?: string;
     readonly objects: readonly KubernetesObject[];
     readonly retainedKinds?: readonly string[];
@@ -32,13 +32,14 @@ export function foreignObjects(
     const owners = new Map(records.flatMap((record) => record.objects.map((object) => [idOf(object), record.name])));
     return live.filter((object) => {
         const [recorded, marked] = [owners.get(idOf(object)), object.metadata.annotations?.[ownerKey]];
-        // An object that a removal has retained can be used again, unless someone has taken it over since.
+        // An object left over from a removed release can be reused, unless another installer has taken it over.
         return marked === undefined || (recorded === undefined ? hasOtherManager(object) : recorded !== name);
     });
 }
 
 function hasOtherManager({ kind, metadata: { managedFields = [] } }: KubernetesObject): boolean {
-    // Only CRDs are shared between installers. Controllers and users routinely change claims and a CRD's `conversion`.
+    // Check only a CRD's `versions`, since installers share only CRDs. Other changes, such as to a PVC or to a CRD's
+    // `conversion`, are routine and do not indicate a new owner.
     return (
         kind === crdKind &&
         managedFields.some(

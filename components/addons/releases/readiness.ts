@@ -59,7 +59,10 @@ export function pendingReason(live: KubernetesObject): string | undefined {
     return available < desired ? `${titleOf(live)} has ${available} of ${desired} pods available` : undefined;
 }
 
-/** The nodes that are down or cordoned, if they can explain why these workloads serve but are not complete. */
+/**
+ * The nodes that are down or cordoned, if they can explain the unfinished rollouts: each workload must have an
+ * available pod, and lack at most one pod per such node. Otherwise empty.
+ */
 export function blockingNodes(pending: readonly KubernetesObject[], nodes: readonly KubernetesObject[]): string[] {
     const away = nodes.filter(
         (node) => conditionOf(node, "Ready") === "Unknown" || (node as Workload).spec?.unschedulable,

@@ -6,7 +6,7 @@ export type Release = ChartRelease | ManifestRelease;
 
 interface Common {
     readonly name: string;
-    /** The namespace of objects that name none. It is created if it is missing. */
+    /** The default namespace for the release's objects. It is created if it is missing. */
     readonly namespace: string;
     /** Whether to wait until the workloads are rolled out. */
     readonly wait: boolean;
@@ -22,7 +22,10 @@ export interface ChartRelease extends Common {
     readonly chart: { readonly download: PinnedFile } | { readonly base64: string };
     /** Later values override earlier ones. */
     readonly values: readonly Readonly<Record<string, unknown>>[];
-    /** For Cilium, whose existing Helm releases have no label, and whose chart a mirror may have repackaged. */
+    /**
+     * Relaxes two checks for Cilium: its Helm release may lack the `ownerKey` label, and a mirror may have repackaged
+     * its chart, which changes the checksum.
+     */
     readonly isCilium?: true;
 }
 
@@ -31,11 +34,11 @@ export interface ManifestRelease extends Common {
     readonly downloads: readonly PinnedFile[];
     readonly objects: readonly KubernetesObject[];
     readonly overrides?: readonly Override[];
-    /** Kinds that are never deleted, besides the usual ones. */
+    /** Kinds that are never deleted, in addition to CRDs, namespaces, PVCs and PVs. */
     readonly retainedKinds?: readonly string[];
     /** Skips the release instead of failing if someone else has installed one of its objects. */
     readonly yieldsToOthers?: true;
-    /** A class of the release that becomes the default at installation, unless the cluster has one. */
+    /** The IngressClass or StorageClass to mark as default on installation, unless the cluster has a default. */
     readonly defaultClass?: DefaultClass;
 }
 
@@ -63,6 +66,9 @@ export const builtIn = {
     secrets: {},
 } as const;
 
-/** The annotation of objects, and the label of Helm releases and records, that names their release. */
+/**
+ * The key that names the owning release: an annotation on applied objects, and a label on Helm releases and on the
+ * ConfigMaps that store a `ReleaseRecord`.
+ */
 export const ownerKey = "pulumi-kubeadm/addon";
 export const fieldManager = "pulumi-kubeadm-addon";

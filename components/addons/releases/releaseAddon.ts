@@ -21,7 +21,10 @@ export interface ReleaseContext extends AdminAccess {
 export interface ReleaseAddonArgs {
     readonly releaseName: string;
     readonly release: Release | pulumi.Output<Release>;
-    /** Whether `status` reports edits of its objects. The objects of a user's entry may be managed by GitOps too. */
+    /**
+     * Whether the addon is built in. `status` reports manual edits only for those, because a GitOps tool may also
+     * manage the user's charts and manifests.
+     */
     readonly builtIn?: boolean;
     /** What a preview shows. @default the release's source and values */
     readonly description?: pulumi.Inputs;
@@ -35,7 +38,7 @@ export class ReleaseAddon extends pulumi.ComponentResource {
 
     constructor(name: string, args: ReleaseAddonArgs, opts?: pulumi.ComponentResourceOptions) {
         const { releaseName, context, dependsOn } = args;
-        // As JSON, because Pulumi would copy every object of a large manifest while it looks for outputs.
+        // Pass the release as JSON, or Pulumi would copy every object of a large manifest while it looks for outputs.
         const release = withoutDependencies(
             pulumi.Output.isInstance(args.release)
                 ? args.release.apply((known) => JSON.stringify(known))
@@ -114,7 +117,7 @@ function withoutSecretData(object: KubernetesObject): KubernetesObject {
         data,
         stringData,
     } = object;
-    // Annotations are left out too, since `kubectl apply` copies the data into one.
+    // Omit a Secret's annotations as well as its values, because last-applied-configuration may contain the values.
     return kind === "Secret"
         ? {
               apiVersion,

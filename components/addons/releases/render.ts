@@ -27,7 +27,10 @@ function withField(target: unknown, [key, ...rest]: Override["path"], value: unk
     return Object.assign(copy, { [key]: withField(Reflect.get(copy, key), rest, value) });
 }
 
-/** Replaces `${NAME}` inside strings, so a value cannot change the structure. Names end up in the state, and are skipped. */
+/**
+ * Replaces `${NAME}` only inside strings, so a secret cannot change the object's structure. Skips the object's name and
+ * namespace, because they are stored in the Pulumi state.
+ */
 function withSecrets(object: KubernetesObject, secrets: Release["secrets"]): KubernetesObject {
     const inserted = JSON.parse(JSON.stringify(object), (_, value: unknown) =>
         typeof value === "string"
@@ -40,11 +43,11 @@ function withSecrets(object: KubernetesObject, secrets: Release["secrets"]): Kub
     return { ...inserted, metadata: { ...inserted.metadata, name, namespace } };
 }
 
-/** After a typo in its name, the literal `${NAME}` would become the password. */
+/** Refuses a secret that no object references. A misspelled `${NAME}` would otherwise be applied as a literal value. */
 export function refuseUnusedSecrets(objects: readonly KubernetesObject[], secrets: Release["secrets"]): void {
     const unused = Object.keys(secrets).find((name) => !JSON.stringify(objects).includes(`\${${name}}`));
     if (unused !== undefined) {
-        throw new Error(`the manifest has no \${${unused}}; correct that name in addonSecrets, or remove it`);
+        throw new Error(`the manifest never uses \${${unused}}; correct that name in addonSecrets, or remove it`);
     }
 }
 

@@ -4,13 +4,13 @@
 : "${ARGUMENTS[@]:?}" "${INPUT?}" "${SAVES_EDIT:?}"
 
 main() {
-  # The program reports the failure.
+  # Leave error reporting to the Pulumi program.
   trap - ERR
   if [[ $SAVES_EDIT == true ]]; then
     kubectl "${ARGUMENTS[@]}" <<<"$INPUT" | save_edit "$NODE"
   elif [[ ${ARGUMENTS[0]} == api-resources ]]; then
     wait_for_api
-    # It fails if one aggregated API is down, but still lists the others.
+    # `kubectl api-resources` fails if an aggregated API is down, but still lists the other APIs.
     kubectl "${ARGUMENTS[@]}" || true
   else
     kubectl "${ARGUMENTS[@]}" <<<"$INPUT"

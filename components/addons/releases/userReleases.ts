@@ -63,7 +63,7 @@ function readSource(file: string, key: "charts" | "manifests"): Buffer {
     }
     if (!stats.isFile()) {
         throw new Error(
-            `is not a file; make one of a folder with ${key === "charts" ? "helm package" : "kubectl kustomize"}`,
+            `is not a file; convert a folder to a file with ${key === "charts" ? "helm package" : "kubectl kustomize"}`,
         );
     }
     if (stats.size > largestFileMebibytes * 1024 ** 2) {
@@ -75,7 +75,7 @@ function readSource(file: string, key: "charts" | "manifests"): Buffer {
 function objectsOf(content: Buffer): KubernetesObject[] {
     const objects = parseObjects(decode(content));
     if (objects.length === 0) {
-        throw new Error("has no objects; to remove them from the cluster, remove the entry");
+        throw new Error("has no objects; to delete the objects applied earlier, remove the entry");
     }
     const [id] = repeated(objects.map(idOf));
     const duplicate = objects.find((object) => idOf(object) === id);

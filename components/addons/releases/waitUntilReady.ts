@@ -4,8 +4,8 @@ import { blockingNodes, isAwaited, pendingReason } from "./readiness";
 import type { Release } from "./release";
 
 /**
- * Waits for the release's workloads. Returns false with a warning if only a node that is down may hold them up, since
- * that must not block all updates.
+ * Waits for the release's workloads. If down or cordoned nodes can explain a timeout, it warns and returns false
+ * instead of throwing, so that such a node does not block every update.
  */
 export async function waitUntilReady(
     objects: readonly KubernetesObject[],
@@ -32,7 +32,7 @@ export async function waitUntilReady(
     return false;
 }
 
-/** Lines of `kubectl get pods`. */
+/** The lines of `kubectl get pods` for the unready pods of these workloads. */
 async function unreadyPods(workloads: readonly KubernetesObject[], api: ClusterApi): Promise<string[]> {
     const namespaces = new Set(workloads.flatMap(({ metadata }) => metadata.namespace ?? []));
     const tables = await Promise.all(

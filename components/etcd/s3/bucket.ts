@@ -83,6 +83,6 @@ function adviceFor(error: string): string {
         return "to see the available snapshots, run `npm run backup -- --list`";
     }
     return /Access|Signature|Credentials|Token/.test(error)
-        ? "set etcdSnapshotsReadLogin to a login that may list and read the bucket"
+        ? "set etcdSnapshotsReadLogin to credentials that can list and read the bucket"
         : 'check the "endpoint", "region" and "ca" fields of etcdSnapshots';
 }

@@ -9,16 +9,17 @@ close_connection_later() {
     [[ ! $(cat "/proc/$sshd/comm") =~ ^sshd(-session)?$ ]] || break
     shell=$sshd
   done
-  # The session must run a step (see `commandLine`), and not the shell of someone who runs this script by hand.
+  # Close only a session that Pulumi started (see `commandLine`), never that of a user who runs this script manually.
   [[ $(tr '\0' ' ' <"/proc/$shell/cmdline") =~ "sudo --non-interactive timeout ".*" bash -s -- "[a-z]+" "$ ]] || return 0
-  # sudo has removed the variable from this process.
+  # Read SSH_CONNECTION from the session's shell, because sudo removed it from this process's environment.
   connection=$(tr '\0' '\n' <"/proc/$shell/environ" | sed --quiet 's/^SSH_CONNECTION=//p')
   # A separate process group survives the step's time limit.
   set -o monitor
   close_when_idle "$sshd" "$shell" "$connection" &
 }
 
-# close_when_idle SSHD SHELL CONNECTION: sshd sends the exit status when it reaps SHELL.
+# close_when_idle SSHD SHELL CONNECTION: kills SSHD once SHELL has exited and the connection has been idle for 3 s. The
+# wait lets sshd deliver SHELL's exit status first.
 close_when_idle() {
   local idle_seconds=0
   while [[ -e /proc/$2 ]]; do
@@ -45,5 +46,6 @@ is_idle_connection() {
     [[ $(ss --no-header --tcp --numeric --processes state established "dst [$client]:$client_port and sport = :$server_port") =~ ^0\ +0\ .*",pid=$1," ]]
 }
 
-# Starts before the script takes a lock, and without the session's pipes, so that it holds neither.
+# Start the background process before the script takes a lock, and redirect its I/O, so that it inherits neither the
+# lock nor the SSH session's pipes.
 (close_connection_later) </dev/null &>/dev/null || true

@@ -29,7 +29,8 @@ on_machine() (
     4< <(echo "${OVER_KEY:-$LOGIN_KEY}") < <(echo "$LOGIN_KEY") || exit
 )
 
-# Returns 1 if the agent is missing, locked or empty. ssh would exit with 255, as it does for a dead machine.
+# Returns 1 if the SSH agent is missing, locked or empty. Without this check, ssh would exit with 255, and the machine
+# would appear to be down.
 require_agent() {
   ssh-add -l >/dev/null 2>&1 && return
   echo "no SSH agent with a key at SSH_AUTH_SOCK" >&2

@@ -4,10 +4,10 @@
 
 convert_node() {
   [[ -e $state_folder/unconverted ]] || return 0
-  phase "converting the adopted node"
+  phase "replacing the packaged kubelet of the adopted node"
   back_up_kubelet
   install_programs kubelet
-  # The package's drop-in reads flags from /etc/default/kubelet. From now on they come from the configuration.
+  # The package's drop-in reads flags from /etc/default/kubelet. From now on they come from the stack configuration.
   touch "$state_folder/manages-kubelet-flags"
   reconcile_kubelet_flags
   install_kubelet_unit || true

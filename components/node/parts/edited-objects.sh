@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Protects manual edits of the objects that kubeadm overwrites.
 
-# save_edited_objects KIND/NAME...
+# save_edited_objects KIND/NAME...: backs up each of these kube-system objects that was edited manually.
 save_edited_objects() {
   local objects object
   objects=$(edited_objects "$@")
@@ -10,8 +10,8 @@ save_edited_objects() {
   done
 }
 
-# edited_objects KIND/NAME KIND/NAME...: prints the objects with content that kubeadm did not write. Fields that an
-# update keeps do not count.
+# edited_objects KIND/NAME KIND/NAME...: prints the objects with fields that kubeadm did not write. Ignores `kubectl
+# rollout`, and edits of only replicas or trafficDistribution, which an update preserves.
 edited_objects() {
   in_kube_system get "$@" --ignore-not-found --show-managed-fields --output \
     'jsonpath={range .items[*]}{.kind}/{.metadata.name}{"\n"}{range .metadata.managedFields[*]} {.manager} {.fieldsV1.f:data}{.fieldsV1.f:spec}{.fieldsV1.f:rules}{.fieldsV1.f:subjects}{"\n"}{end}{end}' |
@@ -19,8 +19,8 @@ edited_objects() {
       NF > 1 && $1 !~ /^(kubeadm|kubectl-rollout)$/ && $2 !~ /^."f:(replicas|trafficDistribution)":...$/ && !seen[object]++ { print object }'
 }
 
-# kubeadm resets a Corefile that resembles one of its defaults, even if it names another upstream server. The copy is
-# an annotation, so that any control plane can restore it after an interruption.
+# Backs up an edited Corefile, because kubeadm resets one that resembles its defaults, even if it names another upstream
+# server. The backup is stored in an annotation, so that any control plane can restore it after an interruption.
 save_corefile() {
   local edited data
   edited=$(edited_objects configmap/coredns deployment/coredns)

@@ -22,8 +22,8 @@ try_lock_for_join() {
   return 1
 }
 
-# Whether this control plane may join now. No other one may be joining, that is, have a bootstrap token but no etcd vote
-# yet. All other etcd voters must be healthy, or etcd rejects the new member. A member left by this node's own
+# Whether this control plane may join now. No other one may be joining (it has a bootstrap token but is not yet a voting
+# etcd member). All other voting members must be healthy, or etcd rejects the new one. A member left by this node's own
 # interrupted join is ignored.
 no_other_join_is_running() {
   local tokens members names name

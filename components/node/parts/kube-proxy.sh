@@ -34,7 +34,7 @@ reason_for_iptables() {
   if is_older "$KUBERNETES_VERSION" 1.37; then
     echo "its nftables mode needs Kubernetes 1.37 or newer"
   elif is_older "$(uname -r)" 5.13; then
-    echo "its nftables mode needs kernel 5.13, and this is $(uname -r)"
+    echo "its nftables mode needs kernel 5.13 or newer, but this machine runs $(uname -r)"
   elif ! nft list tables >/dev/null 2>&1; then
     echo "the nft command does not work on this machine"
   fi

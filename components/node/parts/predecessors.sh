@@ -37,7 +37,7 @@ clear_predecessor() {
 }
 
 # Removes all etcd learners, which would block a new one. No other join is running at this point, so any learner is left
-# over from abandoned joins.
+# over from an abandoned join.
 clear_learners() {
   local members peer
   has_name_suffix || return 0

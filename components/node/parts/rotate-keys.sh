@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Applies a phase of a key rotation to a running node.
-# CA_BUNDLE has the trusted cluster CAs, the signing one first. Each restart is recorded before the change that needs it.
+# CA_BUNDLE holds the trusted cluster CA certificates, starting with the CA that issues certificates. Components are
+# marked for restart before their files change, so that the restart still happens after an interrupted run.
 : "${CA_BUNDLE:?}" "${ROLE:?}" "${FILE_PATHS[@]-}" "${FILE_CONTENTS[@]-}"
 : "${log_file?}"
 
@@ -27,7 +28,7 @@ rotate_control_plane() {
   fi
   place_files
   if has_other_signer; then
-    phase "reissuing certificates with the signing CAs"
+    phase "reissuing certificates with the active CAs of this rotation phase"
     mark_all_for_restart
     run_kubeadm certs renew all || explain_kubeadm
   fi
@@ -68,12 +69,13 @@ has_other_signer() {
   return 1
 }
 
-# is_signed_by CA PEM: whether the first certificate in CA.crt signed this one.
+# is_signed_by CA PEM: whether the certificate PEM was signed by the first certificate in CA.crt.
 is_signed_by() {
   openssl verify -partial_chain -no_check_time -trusted <(sed '/END CERTIFICATE/q' "$pki/$1.crt") <<<"$2" >/dev/null 2>&1
 }
 
-# trusts_bundle NAME: whether NAME.conf has the bundle. A missing file is left to the code that restores it.
+# trusts_bundle NAME: whether the kubeconfig NAME.conf embeds CA_BUNDLE. Also true if the file is missing, because other
+# code restores it.
 trusts_bundle() {
   [[ ! -s /etc/kubernetes/$1.conf || $(embedded "$1" certificate-authority) == "$CA_BUNDLE" ]]
 }
@@ -105,7 +107,7 @@ reissue_kubelet_certificate() {
     certificate=$(request_certificate "$request")
   fi
   is_signed_by ca "$certificate" ||
-    fail "the kubelet got no certificate from the signing CA" "no controller manager runs with that CA, or node certificates are not approved automatically" \
+    fail "the kubelet got no certificate from the active CA of this rotation phase" "no controller manager runs with that CA, or node certificates are not approved automatically" \
       "see \`kubectl get csr\` and \`npm run status\`, then run \`pulumi up\` again"
   back_up_kubelet
   file=${kubelet_client%current.pem}$(date +%F-%H-%M-%S).pem
@@ -115,14 +117,15 @@ reissue_kubelet_certificate() {
   sed --in-place --regexp-extended "s#(client-certificate|client-key)-data: .*#\1: $kubelet_client#" /etc/kubernetes/kubelet.conf
 }
 
-# A control plane cannot ask the cluster: the leading controller manager may still sign with the other CA.
+# Signs a control plane's kubelet CSR with the local CA key. The CSR API is not used, because the controller manager
+# that is the leader may still sign with the previous CA.
 sign_locally() {
   openssl x509 -req -CA "$pki/ca.crt" -CAkey "$pki/ca.key" -set_serial "0x$(openssl rand -hex 16)" -days 365 \
     -extfile <(printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature extendedKeyUsage=clientAuth) \
     <<<"$1" 2>>"$log_file"
 }
 
-# Prints the certificate that the cluster issues for a request, or nothing.
+# Submits a CertificateSigningRequest and prints the issued certificate, or nothing on a timeout.
 request_certificate() {
   wait_for 60 "the API server to accept a certificate request" create_request "$1" || return 0
   wait_for 180 "the kubelet's certificate" issued_certificate "${LAST_SEEN##*$'\n'}" || return 0

@@ -19,7 +19,8 @@ generate_manifests() {
   : >"$log_file"
 }
 
-# manifest_is_current COMPONENT: ignores etcd's --initial-cluster flags, which matter only on its first start.
+# manifest_is_current COMPONENT: whether the installed manifest equals the desired one. Ignores etcd's --initial-cluster
+# flags, which matter only on its first start.
 manifest_is_current() {
   cmp --silent <(without_first_start "$manifests/$1.yaml") <(without_first_start "$described/$1.yaml")
 }

@@ -21,13 +21,13 @@ export interface AwsIngressArgs {
 const targetSettings = {
     protocol: "TCP",
     targetType: "instance",
-    // The PROXY header carries the client IP. Preserving it in the packets would drop a pod's connection whenever the
-    // NLB routes it back to the pod's own node (hairpinning).
+    // Send the client IP in a PROXY protocol header. With `preserveClientIp`, a pod's connection would be dropped
+    // whenever the NLB routes it back to the pod's own node (hairpinning).
     proxyProtocolV2: true,
     preserveClientIp: "false",
     deregistrationDelay: 30,
     connectionTermination: true,
-    // A stopping Traefik fails the health check while it still serves its open connections.
+    // Keep connections to unhealthy targets: a terminating Traefik pod fails the health check but still serves them.
     targetHealthStates: [{ enableUnhealthyConnectionTermination: false, unhealthyDrainingInterval: 60 }],
     // Only the nodes that run a Traefik pod are healthy.
     healthCheck: {
@@ -46,7 +46,7 @@ const targetSettings = {
 export class AwsIngress extends pulumi.ComponentResource {
     readonly endpoint: pulumi.Output<IngressEndpoint>;
     private readonly spec: AwsIngressSpec;
-    /** By resource name. */
+    /** The target groups by Pulumi resource name. */
     private readonly targetGroups = new Map<string, lb.TargetGroup>();
 
     constructor(name: string, args: AwsIngressArgs, opts: pulumi.ComponentResourceOptions) {
@@ -72,7 +72,7 @@ export class AwsIngress extends pulumi.ComponentResource {
         );
         const machines = args.machines.filter((machine) => spec.nodes.includes(machine.name));
         for (const scheme of ["http", "https"] as const) {
-            // AWS allows 32 characters in the name of a target group, and Pulumi's suffix takes 8.
+            // Keep the name short: AWS allows 32 characters for a target group, and Pulumi's random suffix uses 8.
             const portName = `${name}-${ingressPorts[scheme]}`;
             const port = ingressNodePorts[scheme];
             const targets = new lb.TargetGroup(
@@ -108,8 +108,8 @@ export class AwsIngress extends pulumi.ComponentResource {
     }
 
     /**
-     * Registers the instances of an autoscaling pool, if they can run Traefik. The group's own `targetGroupArns` would
-     * not do: the AWS provider detaches nothing when that input is removed.
+     * Registers the instances of an autoscaling pool as targets, if they can run Traefik. Uses Attachments instead of
+     * the group's `targetGroupArns`, because the AWS provider detaches nothing when that input is removed.
      */
     attach(pool: string, group: autoscaling.Group): void {
         if (!this.spec.pools.some(({ name }) => name === pool)) {

@@ -14,7 +14,7 @@ main() {
   if write_file "$program" 0755 "$JOIN_TOKEN"; then changed=yes; fi
   if write_units "$unit" "$(service)" "$(timer)"; then changed=yes; fi
   if [[ $changed == yes ]] || ! systemctl is-active --quiet "$unit.timer"; then
-    phase "scheduling join tokens"
+    phase "enabling the timer that publishes join tokens"
     start_timer "$unit"
     systemctl restart --no-block "$unit.service"
   fi

@@ -190,8 +190,8 @@ function need(module: string, type: string, example: string, actions: string): P
 }
 
 /**
- * An action that the caller is known to be allowed. If the IAM policy simulator denies even this one, its results are
- * ignored.
+ * An action that the caller is known to have permission for. If the IAM policy simulator denies even this one, its
+ * results are ignored.
  */
 const knownAllowedAction = "ec2:DescribeAvailabilityZones";
 

@@ -144,7 +144,7 @@ function ingressRules(spec: AwsIngressSpec, bastion: string | undefined): Rule[]
     const balancer = ingressGroup(spec);
     // Machines reach an internet-facing load balancer from public addresses, which no security group matches.
     const insiders: readonly Group[] = spec.isPublic ? [] : ["bastion", ...nodes];
-    // AWS refuses a second rule for the CIDR of an existing bastion.
+    // Skip the CIDR of an existing bastion if `insiders` already covers it, because AWS rejects duplicate rules.
     const cidrs = spec.cidrs.filter((cidr) => spec.isPublic || cidr !== bastion);
     const tcp = (from: Side, to: Side, port: number, reason: string): Rule => ({
         from,

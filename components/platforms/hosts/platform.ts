@@ -44,7 +44,7 @@ export interface HostSpec extends HostInputs {
      * @default its host key
      */
     readonly claimedAs?: string | undefined;
-    /** Set for a machine of an adopted cluster. An observed machine is not claimed. */
+    /** Set for a machine of an adopted cluster. With "observe", no ownership file is written to the machine. */
     readonly adoption?: ClusterConfig["adoption"];
 }
 
@@ -57,7 +57,7 @@ export interface HostsPlatformArgs {
     readonly secondLoadBalancer: HostSpec | undefined;
     /** The virtual IP, shared by the load balancers or, if there are none, by the control planes. */
     readonly virtualAddress: string | undefined;
-    /** Whether the load balancers also serve applications. @default false */
+    /** Whether the load balancers also forward ingress traffic. @default false */
     readonly hasIngress?: boolean;
     /** Proxy for installing packages. */
     readonly httpProxy?: HttpProxy | undefined;

@@ -24,14 +24,14 @@ export class WorkerMachines extends pulumi.ComponentResource {
         private readonly args: WorkerMachinesArgs,
         opts: pulumi.ComponentResourceOptions,
     ) {
-        // Never change this type. It is part of the containers' URNs, and Pulumi would delete them all.
+        // Never change this type. It is part of the containers' URNs, so a change would delete every container.
         super("kubeadm:platforms:LocalMachine", name, {}, opts);
         this.server = new StepServer(args.login.publicKeyOpenssh);
         this.registerOutputs();
     }
 
     add(name: string, args: LocalMachineArgs): Machine {
-        // Workers from state formats 1 and 2 keep their random host key.
+        // Workers created by older releases (state formats 1 and 2) keep their random SSH host key.
         const hostKey = this.args.existingResources.has(`${name}-host-key`)
             ? new PrivateKey(`${name}-host-key`, { algorithm: "ED25519" }, { parent: this })
             : args.login.privateKeyOpenssh.apply((secret) => deriveHostKey(secret, args.spec.name));
@@ -50,7 +50,8 @@ export class WorkerMachines extends pulumi.ComponentResource {
                 parent: this,
                 dependsOn: args.dependsOn,
                 deleteBeforeReplace: true,
-                // An update would overwrite `stdout`, the container's ID, and so remove the node from the cluster.
+                // An update would overwrite `stdout`, the container's ID. The node would then be removed from the
+                // cluster as if its machine had been replaced.
                 ignoreChanges: ["create", "update", "delete", "stdin"],
             },
         );
@@ -59,8 +60,8 @@ export class WorkerMachines extends pulumi.ComponentResource {
 }
 
 /**
- * A short form of `remove_container` in local-machine.sh, for the Pulumi state. If Docker cannot kill the container, it
- * thaws the container's cgroups and tries again.
+ * The container's delete command: `remove_container` of local-machine.sh, shortened to keep the Pulumi state small. If
+ * Docker cannot kill the container, the command thaws the container's cgroups and tries again.
  */
 export function removeContainer(name: string): string {
     const thaw = 'echo THAWED | tee $(find /f -path "*$0*/freezer.state")';

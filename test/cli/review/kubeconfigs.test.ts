@@ -10,7 +10,7 @@ describe("the review of named kubeconfigs", () => {
     for (const [steps, text, final] of [
         [[{ op: "create", urn, newState }], "is granted edit in shop, for 90 days", false],
         [[{ op: "update", urn, newState }, certificate], "changes to edit in shop, for 90 days", false],
-        [[certificate], "gets a new certificate, which its holders need", false],
+        [[certificate], "gets a new certificate, so its users need a new copy", false],
         [[{ op: "delete", urn }], "is revoked", true],
     ] as const) {
         it(`says that one ${text}`, () => {

@@ -214,7 +214,7 @@ describe("a change is refused when", () => {
             expected:
                 "apiServerExtraArgs: service-account-issuer: tokens of running pods are issued by " +
                 "https://kubernetes.default.svc.cluster.local, and would be rejected; " +
-                "write [https://new, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
+                "set it to [https://new, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
         },
         {
             title: "tokens of running pods would be for somebody else",
@@ -222,7 +222,7 @@ describe("a change is refused when", () => {
             expected:
                 "apiServerExtraArgs: api-audiences: tokens of running pods are issued for " +
                 "https://kubernetes.default.svc.cluster.local, and would be rejected; " +
-                "write [sts.amazonaws.com, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
+                "set it to [sts.amazonaws.com, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
         },
         {
             title: "etcd moves to machines of its own",
@@ -233,7 +233,7 @@ describe("a change is refused when", () => {
             title: "no control plane would stay",
             to: { controlPlaneNodes: ["control-plane-4"] },
             expected:
-                "controlPlaneNodes: none of control-plane-1, control-plane-2, control-plane-3 would stay; " +
+                "controlPlaneNodes: none of control-plane-1, control-plane-2, control-plane-3 would remain; " +
                 "add the new control planes first, and remove the old ones in a second update",
         },
         {

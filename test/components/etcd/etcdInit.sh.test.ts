@@ -108,7 +108,7 @@ describe("etcd-init.sh with a snapshot", () => {
     it("keeps data that no restore wrote", () => {
         node.write("/var/lib/etcd/member/snap/db");
 
-        assert.match(node.run(init, restoring).stderr, /data that this restore is not known to have written/);
+        assert.match(node.run(init, restoring).stderr, /no record that this restore wrote it/);
         assert.equal(node.exists("/var/lib/etcd/member/snap/db"), true);
     });
 

@@ -76,7 +76,7 @@ describe("dual stack", () => {
         ["is not turned on later", single, {}, /^podSubnet: .* turned on later, because .*$/],
         ["is not turned off later", {}, single, /^podSubnet: .* turned off later.*$/],
         ["keeps its ranges", {}, pods("fd00:1::/56"), /addresses of running pods/],
-        ["keeps a running node's address", onHosts("fd00::21"), onHosts("fd00::22"), /add worker-1 to replace$/],
+        ["keeps a running node's address", onHosts("fd00::21"), onHosts("fd00::22"), /worker-1 to the "replace" list$/],
         ["takes another spelling of it", onHosts("fd00::21"), onHosts("FD00:0::21"), /^$/],
         ["takes a new machine's address", onHosts("fd00::21"), onHosts("fd00::22", { address: "10.0.0.99" }), /^$/],
     ] as const) {

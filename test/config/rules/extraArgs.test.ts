@@ -301,7 +301,7 @@ describe("extra flags", () => {
             title: "etcd would soon be full",
             given: { etcdExtraArgs: { "quota-backend-bytes": "8" } },
             expected: [
-                "etcdExtraArgs: quota-backend-bytes: 8 bytes fill up quickly, and a full etcd rejects writes; " +
+                "etcdExtraArgs: quota-backend-bytes: 8 bytes is too small: etcd rejects writes when full; " +
                     "use 134217728 or more: 8 GiB is 8589934592",
             ],
         },

@@ -11,7 +11,7 @@ describe("the number of nodes and the name of the cluster", () => {
         {
             title: "there are too many control planes",
             given: { controlPlaneNodes: 9 },
-            expected: ["controlPlaneNodes: 9 is more members than etcd recommends; use 1, 3, 5 or 7"],
+            expected: ["controlPlaneNodes: 9 exceeds etcd's recommended cluster size; use 1, 3, 5 or 7"],
         },
         {
             title: "the cluster's name is not a DNS label",

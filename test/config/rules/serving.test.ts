@@ -31,7 +31,7 @@ describe("loadBalancerAddresses", () => {
 
     for (const [given, expected] of [
         ["172.30.0.200-220", /not an IPv4 address/],
-        ["172.30.0.200/24", /would include all of/],
+        ["172.30.0.200/24", /has host bits set/],
         ["172.30.0.220-172.30.0.200", /ends before/],
         ["10.0.0.1", /not within localSubnet/],
         ["172.30.0.102", /addresses for machines/],

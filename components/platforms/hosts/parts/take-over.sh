@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Claims a machine of an adopted cluster as it is. The program has already compared its CA with the cluster's.
+# Writes the ownership file on a machine of an adopted cluster, without resetting the machine.
+# The Pulumi program has already compared the machine's CA with the cluster's.
 : "${CLUSTER:?}" "${IDENTITY:?}" "${machine_of:?}" "${records:?}"
 
 take_over() {
@@ -11,13 +12,14 @@ take_over() {
     keep_originals "$state/before-adoption"
     touch "$state/unconverted" "$state/member"
   fi
-  # Until the Node is annotated with the new IDENTITY, the check of the earlier claim would keep the kubelet from starting.
+  # Remove the old machine id from the Node. It differs from IDENTITY, so keeps-its-name.sh would keep the kubelet from
+  # starting.
   if [[ -s /etc/kubernetes/kubelet.conf ]]; then
     clear_annotation "$(cat "$state/node-name" 2>/dev/null || echo "$NODE")"
   fi
-  # Without any record, the claim would look like the leftover of an interrupted update.
+  # Without a marker file in $records, the ownership file would look like a leftover of an interrupted update.
   install -D --mode 0644 /dev/null "$records/adopted"
-  # A reset removes the CNI files that are newer than the claim, so the claim keeps its date.
+  # Preserve the ownership file's modification time, because a reset removes only the CNI files that are newer.
   [[ -z $owner ]] || since=$(stat --format @%Y "$machine_of")
   put_file "$machine_of.adopted" 0644 "$CLUSTER"$'\n'"$IDENTITY"$'\n'"$NODE"
   touch --date "$since" "$machine_of.adopted"
@@ -31,7 +33,7 @@ clear_annotation() {
     kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout 30s annotate node "$1" pulumi-kubeadm/machine- >/dev/null
 }
 
-# keep_originals FOLDER: copies the files that the node's conversion overwrites.
+# keep_originals FOLDER: backs up the files that pulumi-kubeadm overwrites when it first updates an adopted node.
 keep_originals() {
   local path
   install -d -m 0700 "$1"

@@ -115,7 +115,7 @@ describe("the plan of an adoption", () => {
         [["documents", "0/12", "0/12,fd00::/108"], /dual stack/],
         [["documents", "0/16", "0/16,fd00::/56"], /no IPv6 InternalIP/],
         [["documents", "v1.37.3", "v1.30.1"], /mixed versions.*1.30.1 is not supported/s],
-        [["/etc/etcd.env", "", ""], /service of the host/],
+        [["/etc/etcd.env", "", ""], /runs as a host service/],
         [["kubelet-server", "", "https://localhost:6443"], /through localhost/],
         [["kubelet-command", "config.yaml", "other.yaml"], /kubelet reads/],
         [["/etc/kubernetes/pki/ca.key", /.*/s, ""], /ca.key is missing/],

@@ -43,7 +43,7 @@ describe("the mode of kube-proxy", () => {
         {
             title: "the kernel is too old",
             stubs: { uname: "echo 5.10.0-30-amd64" },
-            reason: "its nftables mode needs kernel 5.13, and this is 5.10.0-30-amd64",
+            reason: "its nftables mode needs kernel 5.13 or newer, but this machine runs 5.10.0-30-amd64",
         },
         {
             title: "Kubernetes is older than 1.37",
