@@ -44,10 +44,10 @@ config:
     description: "Machines to replace: a node, an etcd member, a load balancer, admin or bastion; for example [control-plane-1]"
     default: []
   deletionProtection:
-    description: Refuses to destroy the cluster, and requires confirmDeletion for edits that lose data; for example true
+    description: Protects the cluster from being destroyed, and requires confirmDeletion for config changes that lose data; for example true
     default: false
   confirmDeletion:
-    description: Names that confirm a refused loss of data, such as that of a pool, a node or a key; for example [worker-2]
+    description: Names of the pools, nodes, keys or other items whose data you agree to lose; for example [worker-2]
     default: []
   workerMaxUnavailable:
     description: How many nodes of the pool worker may be unavailable at a time; percentages are rounded up; for example 25%
@@ -68,7 +68,7 @@ config:
     description: DNS servers to which CoreDNS forwards names outside the cluster; for example [10.0.0.2, 10.0.0.3]
     default: ""
   dnsStubDomains:
-    description: "DNS servers for particular domains, by domain; for example {corp.example.com: [10.0.0.53]}"
+    description: "Maps a domain to the DNS servers that resolve it; for example {corp.example.com: [10.0.0.53]}"
     default: ""
   certSANs:
     description: Additional names and addresses for the API server certificate; for example [api.example.com]
@@ -116,7 +116,7 @@ config:
     description: "Node labels for all control planes; for example {example.com/pool: system}"
     default: {}
   workerLabels:
-    description: "Node labels for the pool worker; for example {example.com/pool: general}"
+    description: "Node labels for the default worker pool, which is named worker; for example {example.com/pool: general}"
     default: {}
   controlPlaneTaints:
     description: Taints for all control planes; for example [node-role.kubernetes.io/control-plane:NoSchedule]
@@ -149,7 +149,7 @@ config:
     description: "Whether metrics-server is installed: installed or none; for example installed"
     default: installed
   ingress:
-    description: "Ingress controller behind ports 80 and 443 of the load balancer: traefik or none; for example traefik"
+    description: "Ingress controller to install: traefik or none; for example traefik"
     default: ""
   traefik:
     description: "Settings for ingress: traefik: replicas, flags, image, address and maxConnections; for example {flags: {accesslog: true}}"
@@ -253,25 +253,25 @@ config:
     description: CIDR of the Docker network for platform local, /16 to /24; for example 172.30.0.0/24
     default: 172.30.0.0/24
   localApiPort:
-    description: Port on this computer's 127.0.0.1 for the API server (platform local) or for the tunnel to it (platform aws); for example 16443
+    description: Localhost port that forwards to the API server on platforms local and aws (through a tunnel on aws); for example 16443
     default: 16443
   localHttpPort:
-    description: Port on this computer's 127.0.0.1 for HTTP to the ingress of platform local; for example 18080
+    description: Localhost port for HTTP ingress traffic on platform local; for example 18080
     default: 18080
   localHttpsPort:
-    description: Port on this computer's 127.0.0.1 for HTTPS to the ingress of platform local; for example 18443
+    description: Localhost port for HTTPS ingress traffic on platform local; for example 18443
     default: 18443
   localLoadBalancers:
     description: "Number of load balancers on platform local: 1, or 2 that share a virtual IP; for example 1"
     default: 1
   localSshPort:
-    description: Port on this computer's 127.0.0.1 for SSH to the machines of platform local, needed if this computer cannot reach container addresses; for example 16022
+    description: Localhost port for SSH access on platform local; for example 16022
     default: ""
   hosts:
     description: "The existing machines of platform hosts by name, each with address and hostKey, and optionally host, port, user, identity and ipv6Address; for example {worker-1: {address: 10.0.0.21, hostKey: ssh-ed25519 AAAA}}"
     default: {}
   virtualAddress:
-    description: "Virtual IP for the API server: an unused address in the network of hosts; for example 10.0.0.10"
+    description: "Virtual IP for the API server: an unused address in the machines' network; for example 10.0.0.10"
     default: ""
   hostsKey:
     description: SSH private key for all machines in hosts; set it with pulumi config set --secret hostsKey
@@ -280,7 +280,7 @@ config:
     description: Whether to log in to the machines in hosts with your SSH agent instead of hostsKey; for example true
     default: ""
   hostsBastion:
-    description: SSH jump host, load-balancer or admin, if your computer cannot reach the other machines in hosts directly; for example load-balancer
+    description: "The machine to use as the SSH jump host: load-balancer or admin; for example load-balancer"
     default: ""
   awsZones:
     description: Two or three availability zones in aws:region for the machines of platform aws; for example [eu-central-1a, eu-central-1b, eu-central-1c]
@@ -300,13 +300,13 @@ config:
     description: SSH private key for awsBastion; set it with pulumi config set --secret awsBastionKey
     default: ""
   awsPublicEndpoint:
-    description: Whether to add an internet-facing load balancer through which awsAllowedCidrs can reach the API server; for example false
+    description: Whether to add an internet-facing load balancer for the API server; for example false
     default: false
   awsPublicIngress:
-    description: Whether the load balancer of ingress is internet-facing; for example true
+    description: Whether the ingress load balancer is internet-facing; for example true
     default: ""
   awsIngressCidrs:
-    description: CIDRs that may connect to ports 80 and 443 of the load balancer of ingress; for example [0.0.0.0/0]
+    description: CIDRs that may connect to the ingress load balancer (ports 80 and 443); for example [0.0.0.0/0]
     default: ""
   awsArchitecture:
     description: "CPU architecture of the EC2 instances: arm64 or amd64; for example arm64"

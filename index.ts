@@ -11,7 +11,8 @@ import { makeCluster } from "./components/kubeadmCluster/makeCluster";
 /** Node's default for `Error.stackTraceLimit`. */
 const defaultStackTraceLimit = 10;
 
-// If the engine was killed, writes to stderr fail. The SDK would log each failure to stderr again, in an endless loop.
+// Exit if stderr is broken, as it is after the Pulumi engine is killed. Otherwise the SDK would log each failed write
+// to stderr, in an endless loop.
 process.stderr.on("error", () => process.exit(1));
 
 /** The Pulumi program: declares one cluster from the stack's configuration, and returns the stack outputs. */

@@ -17,7 +17,7 @@ const metallbVersion = "0.16.2";
 const helmVersion = "4.2.0";
 
 export const traefikImage = "docker.io/library/traefik:v3.7.13";
-/** Creates and deletes the folders of local-path volumes. */
+/** The helper image that local-path-provisioner uses to create and delete volume folders. */
 export const busyboxImage = "docker.io/library/busybox:1.37.0";
 
 const github = "raw.githubusercontent.com";
@@ -71,13 +71,16 @@ export const addonSoftware = {
 
 export type BuiltInAddon = keyof typeof addonSoftware;
 
-/** Helm, in the format of `downloadLines`. */
+/** The Helm downloads for the shell scripts, one line per architecture. See `downloadLines` for the format. */
 export const helmDownloads: readonly string[] = Object.entries(helmChecksums).map(
     ([architecture, sha256]) =>
         `helm ${architecture} get.helm.sh/helm-v${helmVersion}-linux-${architecture}.tar.gz ${sha256} -`,
 );
 
-/** Charts or manifests in the format of `downloadLines`, named addon-0, addon-1 and so on. */
+/**
+ * Lists charts or manifests for the shell scripts to download, under the names addon-0, addon-1 and so on. See
+ * `downloadLines` for the format.
+ */
 export function fileDownloads(files: readonly PinnedFile[]): string[] {
     return files.flatMap(({ path, sha256 }, index) =>
         ["amd64", "arm64"].map((architecture) => `addon-${index} ${architecture} ${path} ${sha256} -`),

@@ -7,7 +7,7 @@ export interface CiliumChart {
     readonly sha256: string;
 }
 
-/** The chart of a new cluster without `ciliumChart`. */
+/** The Cilium chart that a new cluster gets if `ciliumChart` is not set. */
 export const defaultChart: CiliumChart = {
     version: "1.20.5",
     sha256: "0c7592eb75179ecf46dd3ec22145916f0164c4401214ea15afb5b230b1d11a21",
@@ -23,7 +23,7 @@ export function ciliumChartFile({ version, sha256 }: CiliumChart = defaultChart)
     return { path: `helm.cilium.io/cilium-${version}.tgz`, sha256 };
 }
 
-/** Helm and the Cilium chart, in the format of `downloadLines`. */
+/** Lists Helm and the Cilium chart for the shell scripts to download. See `downloadLines` for the format. */
 export function ciliumDownloads(chart?: CiliumChart): string[] {
     return [...helmDownloads, ...fileDownloads([ciliumChartFile(chart)])];
 }

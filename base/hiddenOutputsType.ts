@@ -1,2 +1,5 @@
-/** The type of the component that holds the administrator's outputs in a stack with `adminOutputs: false`. */
+/**
+ * The Pulumi type token of the component that stores outputs such as the admin kubeconfig when `adminOutputs: false`
+ * keeps them out of the stack outputs.
+ */
 export const hiddenOutputsType = "kubeadm:index:HiddenOutputs";

@@ -1,15 +1,15 @@
-/** The version of a new cluster that does not set `kubernetesVersion`. */
+/** The Kubernetes version that a new cluster gets if `kubernetesVersion` is not set. */
 export const defaultKubernetes = "1.37.3";
 
 /** Everything that depends on the Kubernetes minor version, except the tables in config/tables/generated. */
 export interface KubernetesMinor {
     /** The oldest usable patch release. In earlier ones, `kubeadm init` needs a load balancer that is already healthy. */
     readonly firstPatch: number;
-    /** The date of the last patch release, as on https://kubernetes.io/releases/. */
+    /** The end-of-life date from https://kubernetes.io/releases/. */
     readonly endOfLife: string;
     /**
-     * Image tag of the AWS cloud controller manager, of this minor or the one before. Not all of its releases have an
-     * image, so these are tags that KubeOne also pins.
+     * Image tag of the AWS cloud controller manager for this Kubernetes minor or the previous one. Some releases have
+     * no published image, so only tags that KubeOne also pins are used.
      */
     readonly awsCloudController: string;
     /** Image tag of stacked etcd. */

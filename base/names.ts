@@ -40,7 +40,7 @@ export function maskCredentials(url: string): string {
 export function keyProblem(key: string): string | undefined {
     const [name = "", prefix, ...rest] = key.split("/").reverse();
     if (rest.length > 0 || (prefix !== undefined && !isDnsSubdomain(prefix))) {
-        return `"${key}" has a prefix that is not a DNS subdomain; for example example.com/pool`;
+        return `"${key}" has a prefix that is not a DNS subdomain; a valid key looks like example.com/pool`;
     }
     if (!qualified.test(name)) {
         return `"${key}" is not a valid key; use 1 to 63 letters, digits, "-", "_" and ".", with a letter or digit at both ends`;

@@ -1,7 +1,13 @@
-/** The type of a Pulumi component whose only input is a configuration document that several nodes share. */
+/**
+ * The Pulumi type token of a component whose only input is a YAML document shared by several nodes, such as kubeadm's
+ * ClusterConfiguration.
+ */
 export const documentType = "kubeadm:index:Document";
 
-/** Each shared document's input key and component name. All of them apply to the control planes. */
+/**
+ * The YAML documents that several nodes share. Each is stored in a Pulumi component: `name` names the component, and
+ * `key` its input. Control planes use all of the documents.
+ */
 export const sharedDocuments = [
     { key: "clusterConfiguration", name: "cluster-configuration", appliesToWorkers: false },
     { key: "kubeletConfiguration", name: "kubelet-configuration", appliesToWorkers: true },

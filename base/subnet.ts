@@ -7,7 +7,7 @@ export interface Subnet {
     readonly prefix: number;
 }
 
-/** The IPv4 CIDR of `podSubnet` or `serviceSubnet`, which are "IPv4" or "IPv4,IPv6". */
+/** The IPv4 CIDR of a `podSubnet` or `serviceSubnet` value, such as "10.244.0.0/16" or "10.244.0.0/16,fd00::/56". */
 export function ipv4Part(subnets: string): string {
     return subnets.replace(/,.*/, "");
 }

@@ -6,8 +6,8 @@ export function parseTaint(text: string): { key: string; value?: string; effect:
 }
 
 /**
- * Tolerations for exactly these control plane taints. Tolerating all taints instead would keep a pod on a drained or
- * dead node.
+ * Tolerations for the standard control plane taint and for `taints`. Tolerating every taint would keep a pod on a
+ * drained or dead node.
  */
 export function tolerationsOf(taints: readonly string[]): Record<string, string>[] {
     return [...new Set(["node-role.kubernetes.io/control-plane:NoSchedule", ...taints])]

@@ -49,10 +49,10 @@ function createProgram(): Command {
 
 function addStackOptions(command: Command): void {
     command
-        .option("-C, --cwd <folder>", "run in this folder")
+        .option("-C, --cwd <folder>", "run as if started in the given folder")
         .option(
             "-s, --stack <name>",
-            "the stack; defaults to PULUMI_STACK, then to dev (in your own Pulumi program, to the selected stack)",
+            "the stack; defaults to PULUMI_STACK if set, else dev (or the selected stack in your own Pulumi program)",
         );
 }
 

@@ -52,13 +52,13 @@ export interface KubeadmClusterArgs {
      */
     replace?: pulumi.Input<pulumi.Input<string>[]>;
     /**
-     * Refuses to destroy the cluster, and requires `confirmDeletion` for edits that lose data.
+     * Protects the cluster from being destroyed, and requires `confirmDeletion` for config changes that lose data.
      * @default false
      */
     deletionProtection?: pulumi.Input<boolean>;
     /**
-     * Names that confirm a refused loss of data, such as that of a pool, a node or a key. Each entry allows one
-     * deletion.
+     * Names of the pools, nodes, keys or other items whose data you agree to lose. Each entry allows one deletion
+     * that would otherwise be refused.
      */
     confirmDeletion?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -91,7 +91,7 @@ export interface KubeadmClusterArgs {
      */
     dnsUpstreams?: pulumi.Input<pulumi.Input<string>[]>;
     /**
-     * DNS servers for particular domains, by domain.
+     * Maps a domain to the DNS servers that resolve it.
      */
     dnsStubDomains?: pulumi.Input<Record<string, any>>;
     /**
@@ -162,7 +162,7 @@ export interface KubeadmClusterArgs {
      */
     controlPlaneLabels?: pulumi.Input<Record<string, any>>;
     /**
-     * Node labels for the pool `worker`.
+     * Node labels for the default worker pool, which is named `worker`.
      */
     workerLabels?: pulumi.Input<Record<string, any>>;
     /**
@@ -175,7 +175,7 @@ export interface KubeadmClusterArgs {
     workerTaints?: pulumi.Input<pulumi.Input<string>[]>;
     /**
      * Settings of individual nodes, by machine name. `labels`, `taints` and `kubeletExtraArgs` are added to those
-     * of the node's pool. `name` sets its name in Kubernetes.
+     * of the node's pool. `name` sets the node's name in Kubernetes.
      */
     nodes?: pulumi.Input<Record<string, any>>;
     /**
@@ -209,7 +209,7 @@ export interface KubeadmClusterArgs {
      */
     metricsServer?: pulumi.Input<string>;
     /**
-     * Ingress controller behind ports 80 and 443 of the load balancer: `traefik` or `none`.
+     * Ingress controller to install: `traefik` or `none`. The load balancer forwards ports 80 and 443 to it.
      */
     ingress?: pulumi.Input<string>;
     /**
@@ -357,8 +357,9 @@ export interface KubeadmClusterArgs {
      */
     hosts: Record<string, KubeadmHost>;
     /**
-     * Virtual IP for the API server: an unused address in the network of `hosts`. It fails over between
-     * `load-balancer` and `load-balancer-2` or, if `hosts` has `admin` instead, between the control planes.
+     * Virtual IP for the API server: an unused address in the machines' network. It fails over between
+     * `load-balancer` and `load-balancer-2`. If `hosts` lists an `admin` machine instead of load balancers, it
+     * fails over between the control planes.
      */
     virtualAddress?: pulumi.Input<string>;
     /**
@@ -371,8 +372,8 @@ export interface KubeadmClusterArgs {
      */
     hostsAgent?: pulumi.Input<boolean>;
     /**
-     * SSH jump host, `load-balancer` or `admin`, if your computer cannot reach the other machines in `hosts`
-     * directly.
+     * The machine to use as the SSH jump host: `load-balancer` or `admin`. Set it if your computer cannot reach
+     * the other machines in `hosts` directly.
      */
     hostsBastion?: pulumi.Input<string>;
 }
@@ -403,7 +404,7 @@ export declare class KubeadmCluster extends pulumi.ComponentResource {
     readonly certificatesEnd: pulumi.Output<Record<string, string>>;
     /** The key that decrypts etcd snapshots in S3; empty if uploads were never enabled. Secret. */
     readonly etcdSnapshotsKey: pulumi.Output<string>;
-    /** The address and class names for applications. */
+    /** The ingress address, and the IngressClass, GatewayClass and StorageClass names for applications to use. */
     readonly apps: pulumi.Output<KubeadmApps>;
     constructor(name: string, args: KubeadmClusterArgs, opts?: pulumi.ComponentResourceOptions);
     /**
@@ -423,9 +424,9 @@ export interface MachineUserDataArgs {
     /** The key for SSH logins. Pass its private key as `hostsKey`. */
     loginKey: KeyPair;
     /**
-     * The version of the generated user data. Use 2 for new machines: it stops systemd-networkd from deleting pod
-     * routes, and sshd from blocking a bastion. Keep the value for existing machines, because most clouds replace a
-     * machine whose user data changes. @default 1
+     * The version of the generated user data. Use 2 for new machines: with it, systemd-networkd does not delete pod
+     * routes, and sshd does not block the bastion's address after failed logins. Do not change the value for existing
+     * machines, because most clouds replace a machine whose user data changes. @default 1
      */
     revision?: 1 | 2;
 }

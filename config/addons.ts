@@ -10,7 +10,7 @@ import { autoscalingPools, poolsOf } from "./pools";
 import type { AddonEntry } from "./values/addonEntries";
 import { traefik, type TraefikSettings } from "./values/traefik";
 
-/** The keys that determine the software of the optional addons. */
+/** The config keys that determine which images and files the optional addons need. */
 export const addonKeys = [
     "gatewayApi",
     "storage",
@@ -39,14 +39,14 @@ export function builtInAddons({
     return choices.flatMap(([name, isOn]) => (isOn ? [name] : []));
 }
 
-/** Undefined if ingress is off. */
+/** The Traefik settings with defaults applied; undefined unless `ingress` is `traefik`. */
 export function traefikOf(config: AddonConfig): TraefikSettings | undefined {
     return config.ingress === "traefik" ? (config.traefik ?? traefik({})) : undefined;
 }
 
 /**
- * The user's manifests, then charts, in installation order. An entry is moved behind those named in its `after` field.
- * Entries blocked by a dependency cycle are omitted.
+ * The user's manifests and charts in installation order. Manifests come first, except that an entry always follows the
+ * entries named in its `after` field. Entries blocked by a dependency cycle are omitted.
  */
 export function orderedEntries({ manifests = [], charts = [] }: AddonConfig): AddonEntry[] {
     const order = (waiting: readonly AddonEntry[]): AddonEntry[] => {

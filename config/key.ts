@@ -18,13 +18,13 @@ interface KeyBase {
     /** Values that match this pattern must be Pulumi secrets. */
     readonly secretIf?: RegExp;
     /**
-     * Set for a key that cannot change on a running cluster. Gives the reason for the error message, such as
-     * "determines the addresses of running pods". @default the key can change
+     * Why the key cannot change on a running cluster, such as "determines the addresses of running pods". The error
+     * message includes this text. Omit it if the key can change.
      */
     readonly fixed?: string;
     /**
      * What happens on running nodes when the value changes, such as a kubelet restart. Use `{}` if
-     * `components/changes/changeEffects.ts` computes this instead. @default the key is not applied to running nodes
+     * `components/changes/changeEffects.ts` computes the effect. Omit it if the key is not applied to running nodes.
      */
     readonly setting?: SettingEffect;
 }

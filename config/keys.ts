@@ -93,7 +93,7 @@ export const clusterKeys = {
     workerNodes: { type: "number", read: wholeNumber, default: 2 },
     /**
      * Additional worker pools by name, each with `count` or `autoscaling`, and optionally `labels`, `taints`,
-     * `kubelet`, `kubeletExtraArgs`, `containerd`, `cpus`, `memory` and `maxUnavailable`. See below.
+     * `kubelet`, `kubeletExtraArgs`, `containerd`, `cpus`, `memory` and `maxUnavailable`.
      */
     workerPools: {
         type: "map",
@@ -112,13 +112,13 @@ export const clusterKeys = {
      */
     replace: { type: "list of nodes", read: textList, default: [], example: "[control-plane-1]" },
     /**
-     * Refuses to destroy the cluster, and requires `confirmDeletion` for edits that lose data. See
+     * Protects the cluster from being destroyed, and requires `confirmDeletion` for config changes that lose data. See
      * [protection](tasks/protection.md).
      */
     deletionProtection: { type: "boolean", read: trueOrFalse, default: false, example: "true" },
     /**
-     * Names that confirm a refused loss of data, such as that of a pool, a node or a key. Each entry allows one
-     * deletion. See [protection](tasks/protection.md).
+     * Names of the pools, nodes, keys or other items whose data you agree to lose. Each entry allows one deletion that
+     * would otherwise be refused. See [protection](tasks/protection.md).
      */
     confirmDeletion: { type: "list of text", read: textList, default: [], example: "[worker-2]" },
     /** How many nodes of the pool `worker` may be unavailable at a time; percentages are rounded up. */
@@ -163,7 +163,7 @@ export const clusterKeys = {
         example: "[10.0.0.2, 10.0.0.3]",
         setting: restarts.coredns,
     },
-    /** DNS servers for particular domains, by domain. See [DNS forwarding](#dns-forwarding). */
+    /** Maps a domain to the DNS servers that resolve it. See [DNS forwarding](#dns-forwarding). */
     dnsStubDomains: {
         type: "map of lists",
         read: dnsStubDomains,
@@ -277,7 +277,7 @@ export const clusterKeys = {
     },
     /** Node labels for all control planes. */
     controlPlaneLabels: { type: "map of text", read: labelMap, default: {}, example: "{example.com/pool: system}" },
-    /** Node labels for the pool `worker`. */
+    /** Node labels for the default worker pool, which is named `worker`. */
     workerLabels: { type: "map of text", read: labelMap, default: {}, example: "{example.com/pool: general}" },
     /** Taints for all control planes. In a cluster without workers the default is `[]`. */
     controlPlaneTaints: {
@@ -294,8 +294,8 @@ export const clusterKeys = {
         example: "[example.com/pool=batch:NoSchedule]",
     },
     /**
-     * Settings of individual nodes, by machine name. `labels`, `taints` and `kubeletExtraArgs` are added to those of the
-     * node's pool. `name` sets its [name in Kubernetes](#node-names).
+     * Settings of individual nodes, by machine name. `labels`, `taints` and `kubeletExtraArgs` are added to those of
+     * the node's pool. `name` sets the node's [name in Kubernetes](#node-names).
      */
     nodes: { type: "map", read: nodeSettingsMap, default: {}, example: "{worker-1: {labels: {disk: ssd}}}" },
     /** kubeadm patches, as a map of file name to content. */
@@ -333,7 +333,10 @@ export const clusterKeys = {
     },
     /** Whether metrics-server is installed: `installed` or `none`. See [metrics](#metrics). */
     metricsServer: { type: "text", read: oneOf(["installed", "none"]), default: "installed" },
-    /** Ingress controller behind ports 80 and 443 of the load balancer: `traefik` or `none`. See [ingress](apps.md#ingress). */
+    /**
+     * Ingress controller to install: `traefik` or `none`. The load balancer forwards ports 80 and 443 to it. See
+     * [ingress](apps.md#ingress).
+     */
     ingress: { type: "text", read: oneOf(["traefik", "none"]), absent: "`none`", example: "traefik" },
     /**
      * Settings for `ingress: traefik`: `replicas`, `flags`, `image`, `address` and `maxConnections`. See

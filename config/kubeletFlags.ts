@@ -17,7 +17,7 @@ export function kubeletFlagsOf(config: ClusterConfig): KubeletFlags {
     return Object.fromEntries(entries.filter(([, flags]) => Object.keys(flags).length > 0));
 }
 
-/** The kubelet flags of those nodes of a pool that have none of their own. */
+/** The cluster-wide kubelet flags merged with the pool's, without any per-node flags. */
 export function poolKubeletFlags(config: ClusterConfig, pool: string): ExtraArgs {
     return {
         ...(config.cloudProvider === "external" ? { "cloud-provider": "external" } : {}),
@@ -26,7 +26,7 @@ export function poolKubeletFlags(config: ClusterConfig, pool: string): ExtraArgs
     };
 }
 
-/** Whether any node waits for a cloud controller manager that the user installs. */
+/** Whether the user's configuration gives any kubelet `--cloud-provider=external`. */
 export function hasExternalCloudProvider(config: ClusterConfig): boolean {
     return Object.values(kubeletFlagsOf(config)).some((flags) => cloudProviderOf(flags) === "external");
 }

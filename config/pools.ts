@@ -97,7 +97,7 @@ export function poolOfName(name: string): string {
     return name.replace(/-\d+$/, "");
 }
 
-/** All node names from POOL-1 to POOL-count, even those that the user removed with `withoutNodes`. */
+/** The node names of all fixed-size pools (worker-1, worker-2, ...), including those listed in `withoutNodes`. */
 export function numberedNodes(config: PoolConfig): string[] {
     return poolsOf({ ...config, withoutNodes: [] }).flatMap(({ nodes }) => nodes);
 }

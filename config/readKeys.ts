@@ -38,7 +38,7 @@ export function rawValue(value: unknown): string {
     return value === null || value === undefined ? "" : JSON.stringify(value);
 }
 
-/** Whether a raw config value is set. An empty string or map selects the default. */
+/** Whether a raw config value is set. An empty string or an empty map counts as unset. */
 export function isGiven(text: string | undefined): boolean {
     return text !== undefined && text !== "" && text !== "{}";
 }

@@ -1,7 +1,7 @@
 import { knownCharts } from "../base/cilium";
 import { isGiven } from "./readKeys";
 
-/** The running cluster's settings that serve as defaults, read from the stack output `facts`. */
+/** The running cluster's settings, read from the stack output `facts`. They are the defaults for unset config keys. */
 export interface Running {
     readonly kubernetesVersion?: string | undefined;
     readonly ciliumVersion?: string | undefined;

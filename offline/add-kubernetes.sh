@@ -17,7 +17,8 @@ main() {
   offline/add-module.sh coredns "${coredns#coredns-}"
   offline/add-module.sh kubernetes "$version"
   echo "$parts" >"$modules/kubernetes-$version/parts"
-  # Patch releases share their minor's tables. Regenerate them for 1.N.0, which may differ from its release candidates.
+  # The tables of valid flags and fields are generated once per minor version. Regenerate them for 1.N.0, which may
+  # differ from its release candidates.
   if [[ $version =~ ^1\.[0-9]+\.0 || ! -e config/tables/generated/${version%.*}.json ]]; then
     offline/generate-settings.sh "$version"
   fi

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Usage: add-module.sh kubernetes|etcd|coredns VERSION
-# Creates modules/NAME-VERSION from the module of the nearest version, unless that folder already exists.
+# Creates the Go module modules/NAME-VERSION if it is missing, using the nearest existing version as a template.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
@@ -13,7 +13,7 @@ main() {
   cp --recursive "$(closest_module)" "$work/module"
   cd "$work/module"
   "require_$name"
-  # -e: the tests of dependencies may import modules that the proxy does not have.
+  # -e ignores errors, because the tests of dependencies may import modules that the Go proxy does not serve.
   go mod tidy -e
   mv "$work/module" "$modules/$name-$version"
   echo "$name-$version" >>"$here/unaligned.txt"
@@ -41,7 +41,7 @@ require_etcd() {
   go get go.etcd.io/etcd/{etcdctl,etcdutl,server}"/v3@v$version"
 }
 
-# Also replaces the plugin imports of main.go with those of this version.
+# Sets the CoreDNS version in go.mod, and updates the plugin imports in main.go to match that version.
 require_coredns() {
   local source
   source=$(source_of "github.com/coredns/coredns@v$version")

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sourced by build-addon.sh: the parts of each addon, and how they are packaged. Names must match base/addonSoftware.ts.
+# Functions that build and package each addon, sourced by build-addon.sh. Names must match base/addonSoftware.ts.
 # shellcheck disable=SC2154,SC2034 # Variables are shared with build-addon.sh.
 
 # shellcheck source=offline/images.sh
@@ -53,7 +53,7 @@ get_parts() {
   esac
 }
 
-# conda-forge's Traefik needs no library, but does not start without the dynamic loader.
+# The image includes the dynamic loader: conda-forge's Traefik binary needs it, although it uses no shared libraries.
 make_traefik() {
   local loader=/lib64/ld-linux-x86-64.so.2
   install "$loader" loader
@@ -77,7 +77,7 @@ make_local_path() {
     [[ $applet == busybox ]] || ln -s busybox "root/bin/$applet"
   done
   layer root
-  # Like the official image, it has no entrypoint, so a pod's args are the command.
+  # Set no entrypoint, as in the official busybox image, so that a pod's args are run as the command.
   describe_image "$busybox_image" '"Cmd":["sh"]' "$layer_id"
   printf '[%s]\n' "$entry" >manifest.json
   mkdir -p "images/${busybox_image%/*}"
@@ -96,7 +96,7 @@ make_gateway_api() {
   copy_manifests gateway-api sigs.k8s.io/gateway-api "$gateway_api"
 }
 
-# copy_manifests NAME GO_MODULE VERSION
+# copy_manifests NAME GO_MODULE VERSION: copies the addon's manifests from its Go source to the current folder.
 copy_manifests() {
   local source path
   source=$(source_of "$2@v$3")

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Raises each dependency that several modules share to the newest version among them, so that it is compiled only once.
-# With --check, only lists the older requirements.
-# An optional module never raises another module's version, since `npm start` would then have to recompile that module.
-# Modules listed in unaligned.txt are ignored.
+# Upgrades each dependency shared by the Go modules in modules/ to the newest version that any of them requires, so that
+# it is compiled only once. With --check, only lists the dependencies that need upgrading. Modules that match $optional
+# never cause an upgrade in other modules, since `npm start` would then have to recompile those. Modules listed in
+# unaligned.txt are ignored.
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/modules"
 export LC_ALL=C GOTOOLCHAIN=${GOTOOLCHAIN:-local} GOWORK=off GOFLAGS=-mod=mod
@@ -45,7 +45,8 @@ older_requirements() {
       <(kept_versions) - | sort
 }
 
-# Prints "MODULE PREFIX" for requirements that must not be raised: the upstream project that a module builds, and excluded versions.
+# Prints "MODULE PREFIX" for each upgrade to skip. PREFIX matches either the upstream project that MODULE builds, or a
+# dependency version that its go.mod excludes.
 kept_versions() {
   lines_of tool | sed --regexp-extended 's#^([^ ]+ (github\.com/)?[^/]+/).*#\1#'
   lines_of exclude | sed --regexp-extended 's#^([^ ]+ [^ ]+) ([^ ]+).*#\1@\2#'

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Usage: build-addon.sh traefik|local-path|metallb|gateway-api|helm...
-# Adds the files and images of optional addons to the mirror, and prints its folder. Official downloads are kept.
+# Adds the files and images of optional addons to the mirror, and prints the mirror's folder. Never overwrites files
+# that were downloaded from the official sites.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"

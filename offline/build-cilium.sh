@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds Cilium's chart and the images of its agent and operator for the scenario `cilium`, and prints their folder.
+# Builds Cilium's Helm chart, agent image and operator image for the `cilium` e2e test. Prints the output folder.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
@@ -27,7 +27,7 @@ main() {
   echo "$result"
 }
 
-# package BINARIES ROOT
+# package BINARIES ROOT: writes the chart and both images. ROOT is the base file system of the agent image.
 package() {
   local source
   source=$(source_of "$module@v$version")

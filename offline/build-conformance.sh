@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds the conformance suite of a Kubernetes version, and prints its folder. The subfolder images/ holds substitutes
-# for the images that the suite would pull, based on this computer's Linux distribution.
+# Builds the conformance suite of a Kubernetes version, and prints the output folder. The subfolder images/ holds
+# substitutes for the images that the suite would pull. The substitutes are based on this computer's Linux distribution.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
@@ -75,7 +75,7 @@ make_root() {
     [[ -e bin/$applet || -e usr/bin/$applet ]] || ln -s busybox "bin/$applet"
   done
   ln -sf nc.openbsd bin/nc
-  # The shell of Debian's busybox drops variables with names such as data-1.
+  # Use bash as /bin/sh, because Debian's busybox shell drops environment variables with names such as data-1.
   ln -sf bash bin/sh
   cp --link "$programs"/{agnhost,sample-apiserver} .
   ln -s agnhost agnhost-2
@@ -85,8 +85,8 @@ make_root() {
   echo 'hosts: files dns' >etc/nsswitch.conf
 }
 
-# add_image FIELDS: adds the image $name. Each image gets its own data.json, because the tests tell images apart by
-# image ID and by the .jpg name in that file.
+# add_image FIELDS: adds the image $name, with the JSON fields FIELDS in its config. Each image gets its own data.json,
+# because the tests tell images apart by image ID and by the .jpg name in that file.
 add_image() {
   local short=${name##*/}
   mkdir -p own

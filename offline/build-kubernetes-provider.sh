@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Builds Pulumi's Kubernetes provider for app stacks and adds it to the plugins of build-toolchain.sh. Prints its folder.
+# Builds Pulumi's Kubernetes provider, which stacks such as examples/app need. Installs it next to the plugins that
+# build-toolchain.sh builds, and prints the provider's folder.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"

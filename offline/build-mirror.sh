@@ -19,7 +19,7 @@ main() {
   local etcd coredns etcd_tag shared key shared_key arch
   [[ -f $modules/kubernetes-$kubernetes/parts ]] ||
     fail "Kubernetes $kubernetes cannot be built offline; available: $(cd "$modules" && echo kubernetes-*)." \
-      "offline/README.md says how to add one."
+      "To add a version, see offline/README.md."
   read -r etcd coredns etcd_tag <"$modules/kubernetes-$kubernetes/parts"
   ensure_go
   arch=$(go env GOARCH)

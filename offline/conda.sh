@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Sourced by the builds: a step that extracts one program from a pinned conda-forge package.
+# Functions that extract a program from a pinned conda-forge package. The build scripts source this file.
 # shellcheck disable=SC2154 # Variables of go.sh and of the build.
 
-# conda_step PROGRAM PACKAGE=VERSION=BUILD SHA256: product_of[PROGRAM] is then the folder of the program.
+# conda_step PROGRAM PACKAGE=VERSION=BUILD SHA256: extracts PROGRAM from the package, and sets product_of[PROGRAM] to
+# the output folder.
 conda_step() {
   [[ $arch == amd64 ]] ||
     fail "$1 is available offline only for amd64, not $arch; use --online, or remove the key that needs it (ingress or charts)"

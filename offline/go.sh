@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sourced by the builds: a step that compiles one of the Go modules in modules/.
+# Functions that compile the Go modules in modules/. The build scripts source this file.
 
 # shellcheck source=offline/steps.sh
 source "$(dirname "${BASH_SOURCE[0]}")/steps.sh"
@@ -10,7 +10,7 @@ tags=netgo,osusergo,disable_grpc_modules
 # Binaries are stripped, so no debug information is generated. Each compiler uses one thread, since Go runs one compiler per core.
 export GOFLAGS="-trimpath -buildvcs=false -tags=$tags '-gcflags=all=-dwarf=false -c=1'"
 export GOTOOLCHAIN=${GOTOOLCHAIN:-local} GOWORK=off CGO_ENABLED=0
-# A compiler collects garbage only when it reaches this memory limit.
+# Turn off garbage collection in each Go compiler process until it reaches this memory limit.
 export GOGC=off GOMEMLIMIT=1GiB
 declare -A product_of=()
 
@@ -22,8 +22,8 @@ ensure_go() {
       "distribution or from https://go.dev/doc/install, and check that \"go version\" shows it."
 }
 
-# go_step TITLE MODULE ARGUMENT...: compiles a module with these arguments of go build, unless that was done before.
-# product_of[MODULE] is then the folder of its binaries. Prefix the call with CGO_ENABLED=1 to use the C compiler.
+# go_step TITLE MODULE ARGUMENT...: runs `go build ARGUMENT...` in modules/MODULE, unless the result is cached. Sets
+# product_of[MODULE] to the folder that holds the binaries. Prefix the call with CGO_ENABLED=1 to use the C compiler.
 go_step() {
   local module=$2 key
   key=$({ printf '%s\n' "$CGO_ENABLED" "$(go env GOARCH)" "${@:3}" && sums_of "$modules/$module"; } | sha256sum)
@@ -31,7 +31,7 @@ go_step() {
   step "$1" "${product_of[$module]}" compile "$1" "$modules/$module" "${@:3}"
 }
 
-# compile TITLE FOLDER ARGUMENT...: runs `go build`, and reports progress as the share of stale packages compiled.
+# compile TITLE FOLDER ARGUMENT...: runs `go build`, and reports its progress by counting the compiled packages.
 compile() {
   local title=$1 out=$PWD packages patched
   cd "$2" || return
@@ -42,8 +42,8 @@ compile() {
   rm -rf "$out.source"
 }
 
-# patched_source FOLDER: if the module has a patch, applies it to a copy of the upstream source in FOLDER, and prints the
-# Go flag that selects this copy.
+# patched_source FOLDER: if the current Go module has a .patch file, copies the upstream source to FOLDER and patches
+# it. Prints the flag that makes Go use the patched copy.
 patched_source() {
   local patch project source
   patch=$(compgen -G "$PWD/*.patch") || return 0

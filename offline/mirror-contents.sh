@@ -56,8 +56,8 @@ make_base_layer() {
   base_layer=$layer_id
 }
 
-# compile_pause VERSION: embeds the pause version, not the Kubernetes version, so that the binary is identical for all
-# Kubernetes versions that use it.
+# compile_pause VERSION: compiles the pause binary. It embeds only its own version, so Kubernetes releases that use the
+# same pause version get an identical binary.
 compile_pause() {
   local source
   source=$(cd "$modules/kubernetes-$kubernetes" &&
@@ -113,7 +113,7 @@ publish_file() {
   cp --link "$1" "$2"
 }
 
-# compressed_tar FILE PATH: packs PATH of the folder "unpacked", and removes that folder.
+# compressed_tar FILE PATH: archives unpacked/PATH as FILE, then deletes unpacked/.
 compressed_tar() {
   reproducible_tar --directory unpacked "$2" | gzip --no-name --fast >"$1"
   rm -rf unpacked

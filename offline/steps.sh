@@ -19,7 +19,7 @@ fail() {
 # Takes the cache lock, and removes the leftovers of an interrupted build.
 begin_steps() {
   [[ -z ${ONLY_PLAN:-} ]] || return 0
-  # Steps write to their logs, so their progress lines need a copy of stderr.
+  # Save the original stderr for progress messages, because each build step's stderr is redirected to a log file.
   # shellcheck disable=SC2034 # Read by `progress`.
   exec {progress_output}>&2
   mkdir -p "$products" "$logs"
@@ -33,7 +33,8 @@ need_packages() {
   [[ -n ${ONLY_PLAN:-} ]] || "$here/../scripts/install-packages.sh" "$@" >&2
 }
 
-# step TITLE PRODUCT COMMAND...: COMMAND runs in a new folder, which becomes PRODUCT when it succeeds.
+# step TITLE PRODUCT COMMAND...: runs COMMAND in the background in a new folder, and renames that folder to PRODUCT on
+# success. Skipped if PRODUCT already exists.
 step() {
   local title=$1 product=$2 log work
   work=$(basename "${product%-*}")

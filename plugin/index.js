@@ -5,8 +5,8 @@ const { ComponentProvider } = require("@pulumi/pulumi/provider/experimental");
 require("../scripts/runInOnePiece")(module, "index.ts");
 
 /*
- * Reports invalid arguments through `accepted()`, and leaves the outputs pending. A rejected output would make the
- * Pulumi SDK print a confusing serialization error.
+ * If the arguments are invalid, `accepted()` rejects and the component's outputs never resolve. Rejecting the outputs
+ * would make the Pulumi SDK print a confusing serialization error.
  */
 class KubeadmCluster extends module.exports.KubeadmCluster {
     accepted() {

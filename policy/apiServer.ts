@@ -8,11 +8,14 @@ export const clusterType = "pulumi-kubeadm:index:KubeadmCluster";
 export interface ApiServer {
     /** For example `v1.37.1`. */
     readonly version: string;
-    /** Flag names, without dashes or values. */
+    /** The names of the API server's extra flags, such as `audit-log-path`. */
     readonly flags: readonly string[];
 }
 
-/** Reads the settings from the ClusterConfiguration document, or from the outputs of a KubeadmCluster. */
+/**
+ * Reads the API server settings from a KubeadmCluster, or from the Pulumi resource that holds kubeadm's
+ * ClusterConfiguration. Returns undefined for other resources.
+ */
 export function apiServerOf(resource: Resource): ApiServer | undefined {
     if (resource.type === clusterType) {
         // The cast is safe: KubeadmCluster either omits this output or registers a plain ApiServer value.

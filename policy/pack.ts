@@ -6,7 +6,7 @@ import { rules } from "./rules";
 const defaultDays = 90;
 const daysSchema = { properties: { days: { type: "integer" as const, minimum: 0, default: defaultDays } } };
 
-/** The names of the Document components whose API server settings have been checked in this run. */
+/** The names of the Pulumi resources whose API server settings have been checked in this run. */
 const checkedDocuments = new Set<string>();
 
 new PolicyPack("kubeadm-policy", { policies: rules.map(policyOf) });
@@ -31,8 +31,8 @@ function policyOf(rule: Rule): ResourceValidationPolicy {
 }
 
 /**
- * Applies an API server policy to each KubeadmCluster whose control plane could not be checked, because its machines do
- * not exist yet. A violation thus stops `pulumi up` before any machine is created.
+ * Applies an API server policy to the outputs of each KubeadmCluster that has not been checked yet. A new cluster's
+ * ClusterConfiguration is unknown until its machines exist, and a violation must stop `pulumi up` before then.
  */
 function checkRemainingClusters({ problems }: Rule): StackValidation {
     return (stack, reportViolation) => {

@@ -43,7 +43,7 @@ export const rules: readonly Rule[] = [
     },
     {
         name: "one-zone",
-        description: "Machines are in several availability zones, so that the cluster survives the loss of one.",
+        description: "Machines are in several availability zones, so that the cluster survives a zone outage.",
         enforcementLevel: "mandatory",
         problems: ({ type, props }) => {
             const zones = type === "kubeadm:platforms:AwsNetwork" ? known(props, "zones") : undefined;
@@ -104,7 +104,7 @@ export const rules: readonly Rule[] = [
     },
     {
         name: "deletion-protection",
-        description: "One mistaken command or edit cannot delete the cluster or its data.",
+        description: "The cluster and its data are protected from accidental deletion.",
         // Only advisory: a mandatory rule would block the update that turns protection off before a planned destroy.
         enforcementLevel: "advisory",
         problems: ({ type, props }) =>

@@ -4,7 +4,8 @@
 #   --upgrade-from VERSION     also measures an upgrade.
 #   --changes-with-workers N   measures only changes, on N workers: changing a flag and replacing a control plane.
 #                              --only flag or --only replace picks one; --upgrade-from measures the upgrade instead.
-#   --sizes N,N                measures the state, previews and SSH connections with N simulated workers; only prints.
+#   --sizes N,N                measures state size, previews and SSH connections with N simulated workers.
+#                              Prints the results instead of writing bench.json.
 #                              --compare COMMIT also measures that commit, and prints ratios.
 #   --program COMMIT           measures the Pulumi program of that commit.
 #   --online, --offline        as for `npm start`.

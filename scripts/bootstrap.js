@@ -66,7 +66,7 @@ function installPackages() {
     if (!fs.existsSync(path.join(root, "package-lock.json")) || arePackagesInstalled()) {
         return;
     }
-    console.error("installing the packages of package-lock.json with npm");
+    console.error("installing the npm packages listed in package-lock.json");
     var args = ["ci", "--include=dev", "--no-dry-run", "--no-audit", "--no-fund", "--loglevel", "error"];
     // npm's output goes to stderr, since stdout may be JSON.
     var status = childProcess.spawnSync("npm", args, { cwd: root, stdio: ["ignore", 2, 2] }).status;

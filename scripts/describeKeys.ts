@@ -103,7 +103,7 @@ function mapKeys<T>(describe: (name: string, key: Key, description: string) => T
         Object.entries<Key>(keys).map(([name, key]) => {
             const description = descriptions.get(name);
             if (description === undefined) {
-                throw new Error(`the key ${name} has no doc comment, which is its description`);
+                throw new Error(`the key ${name} has no doc comment; add one that describes the key`);
             }
             return [name, describe(name, key, description)];
         }),

@@ -4,7 +4,7 @@
 readonly engine="Docker Engine on this computer: https://docs.docker.com/engine/install"
 readonly unreachable="whose containers are unreachable at their IP addresses"
 
-# Prints why Docker cannot run the machines. Prints nothing if it can, or if ensure_docker can install or start it.
+# Prints why Docker cannot run a local cluster. Prints nothing if it can, or if ensure_docker can install or start it.
 docker_problem() {
   local info user
   user=$(id --user --name)
@@ -28,9 +28,9 @@ docker_problem() {
 
 installation_problem() {
   if ! command -v apt-get >/dev/null; then
-    echo "Docker is missing, and the machines of platform local are containers; install $engine"
+    echo "Docker is missing, but a local cluster needs it to run its nodes; install $engine"
   elif ! is_administrator; then
-    echo "Docker is missing, and the machines of platform local are containers; run: sudo apt-get install docker.io iptables"
+    echo "Docker is missing, but a local cluster needs it to run its nodes; run: sudo apt-get install docker.io iptables"
   fi
 }
 
@@ -41,7 +41,7 @@ daemon_problem() {
   elif [[ $(docker version --format '{{range .Server.Components}}{{.Name}} {{end}}' 2>/dev/null) == *Podman* ]]; then
     echo "the daemon behind the docker command is Podman; platform local requires $engine"
   elif [[ $1 == *name=rootless* ]]; then
-    echo "this Docker is rootless, and a node must set kernel parameters; platform local requires $engine"
+    echo "this Docker is rootless, so nodes cannot set kernel parameters; platform local requires $engine"
   elif [[ $(readlink --canonicalize "$(command -v docker)") == */snap* && $CACHE != "$HOME"/[!.]* ]]; then
     echo "this Docker is Ubuntu's snap, which cannot access $CACHE; set PULUMI_KUBEADM_CACHE to a non-hidden folder in your home folder, or install docker.io with apt-get instead"
   fi

@@ -18,7 +18,7 @@ ensure_docker() {
     return
   fi
   if ! command -v dockerd >/dev/null; then
-    say "Docker is missing; the machines of platform local are containers"
+    say "Docker is missing; a local cluster needs it to run its nodes"
     "$(dirname "${BASH_SOURCE[0]}")/install-packages.sh" docker.io iptables
   fi
   if [[ -d /run/systemd/system ]]; then
@@ -43,7 +43,7 @@ start_docker_daemon() {
   fi
   wait_for_daemon_exit
   started_daemon_runs || rm --force "$dockerd_pid"
-  say "starting the Docker daemon, since there is no systemd; npm stop stops the daemon again"
+  say "starting the Docker daemon, since there is no systemd; to stop it later, run npm stop"
   setsid dockerd --data-root "$CACHE/docker" --pidfile "$dockerd_pid" >"$CACHE/dockerd.log" 2>&1 </dev/null 9>&- &
   local _
   for _ in {1..150}; do

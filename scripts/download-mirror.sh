@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Fills the mirror from the official sites, or from another mirror named by BASE_URL. Prints the mirror's folder.
 # Usage: download-mirror.sh [--without-images] [KUBERNETES_VERSION]
-#        download-mirror.sh --addons    adds the software of the addons of $PULUMI_STACK, by default dev
+#        download-mirror.sh --addons    downloads the addons enabled in $PULUMI_STACK (default: dev)
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/mirror.sh
 source "$(dirname "${BASH_SOURCE[0]}")/mirror.sh"
@@ -95,8 +95,8 @@ architecture() {
   esac
 }
 
-# missing SOFTWARE: prints a download task for each file or image that the mirror lacks. Each file is checked, because
-# an older release may have marked the mirror complete with fewer files.
+# missing SOFTWARE: prints a download task for each file or image that the mirror lacks. Checks every file even if the
+# mirror is marked complete, because an older pulumi-kubeadm release may have needed fewer files.
 missing() {
   local kind path
   while read -r kind path _; do
@@ -120,7 +120,8 @@ get_files() {
 # download TASK PATH SHA256 CHECKSUM_FILE: downloads one file into $folder, unless a verified copy exists.
 download() {
   local file=$folder/$2 expected=$3 url=${BASE_URL:-https:/}/$2
-  # Another mirror may have its own builds of programs, but charts and manifests must match their pinned checksums.
+  # Use the checksums published by the mirror at BASE_URL, since it may have built its own binaries. Addon charts and
+  # manifests must still match their pinned checksums.
   if [[ -n ${BASE_URL:-} && $1 != download-addon-* ]]; then
     expected=$(checksum_at_base "$2")
   elif [[ $expected == - ]]; then
@@ -152,7 +153,7 @@ fetch() {
 
 matches() { sha256sum --check --status <<<"$2  $1" 2>/dev/null; }
 
-# Downloads images as files from a mirror, or pulls them with Docker from the official registries.
+# Downloads image archives from BASE_URL if it is set. Otherwise pulls the images from the official registries.
 get_images() {
   local kind name file registry
   while read -r kind name _; do

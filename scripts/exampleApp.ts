@@ -71,8 +71,8 @@ async function run(action: "up" | "destroy", stack: Stack, settings: string, sou
 }
 
 /**
- * Handles a missing `kubeconfigs.app`: warns that the app gets the administrator's kubeconfig instead. Throws if the
- * stack does not export that kubeconfig, or if the app had its own and it was revoked.
+ * Handles a missing `kubeconfigs.app`: warns that the app gets the admin kubeconfig instead. Throws if the stack does
+ * not export the admin kubeconfig, or if the app was deployed with a `kubeconfigs.app` that has since been removed.
  */
 function reportMissingEntry(cluster: Stack, { kubeconfig }: Outputs): void {
     const remedy = `set kubeconfigs: {app: {role: edit, namespaces: [default]}} in Pulumi.${cluster.name}.yaml, and run npm start`;
@@ -87,7 +87,7 @@ function reportMissingEntry(cluster: Stack, { kubeconfig }: Outputs): void {
 function requireAddons(cluster: Stack, { apps = {} }: Outputs): void {
     if (!("httpUrl" in apps && "storageClass" in apps)) {
         throw new Error(
-            `the app needs ingress: traefik and storage: local-path; set them in Pulumi.${cluster.name}.yaml, and run npm start`,
+            `the app needs "ingress: traefik" and "storage: local-path"; set them in Pulumi.${cluster.name}.yaml, and run npm start`,
         );
     }
 }

@@ -5,8 +5,9 @@
 source "$(dirname "${BASH_SOURCE[0]}")/cache.sh"
 MIRROR=$CACHE/mirror
 
-# mirror_is_complete KUBERNETES ARCH ORIGIN: whether the mirror has all files of this version, from the official sites
-# or from ORIGIN (such as another mirror's URL). Pass `shared` as the version for the files that all versions use.
+# mirror_is_complete KUBERNETES ARCH ORIGIN: whether the mirror has all files of this version, and got them either from
+# the official sites or from ORIGIN (such as another mirror's URL). Pass `shared` as KUBERNETES to check the files that
+# all versions use.
 mirror_is_complete() {
   local origin
   origin=$(cat "$MIRROR/.complete/$1-$2" 2>/dev/null) || return 1
@@ -36,8 +37,8 @@ checksum_in_mirror() {
   [[ ! -e $MIRROR/$1 || ! -e $MIRROR/SHA256SUMS ]] || awk -v path="$1" '$2 == path { print $1 }' "$MIRROR/SHA256SUMS"
 }
 
-# An empty file that marks an image as built offline. offline/build-addon.sh puts it inside the archive, so that it is
-# copied to other mirrors too.
+# An empty file that marks an image as built offline. offline/build-addon.sh puts it inside the image's tar archive, so
+# that the marker survives when the image is copied to another mirror.
 OFFLINE_MARK=offline-build
 
 # is_offline_build PATH: whether this file of the mirror is an addon's image that was built offline.

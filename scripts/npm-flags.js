@@ -142,8 +142,8 @@ function inferredArguments(environOfNpm, env) {
         ...environOfNpm.split("\0").filter((line) => /^npm_config_/i.test(line)),
         ...files.flatMap((file) => read(file).split("\n")),
     ].map((line) => /^\s*([\w.-]*)(?:\s*=\s*(\S*))?/.exec(line));
-    // Whether a setting came from the environment or an .npmrc, not from a flag. If it is false there but true now, a
-    // flag must have set it.
+    // Whether a setting came from the environment or an .npmrc, not from a flag. If those sources set it to false but
+    // npm passed true to this script, a flag must have overridden them.
     const isAmbient = (key) =>
         ambient.some(
             ([, name, value]) =>
@@ -155,9 +155,7 @@ function inferredArguments(environOfNpm, env) {
         .map((key) => `--${env[key] === "" ? "no-" : ""}${nameOf(key)}`);
 }
 
-/**
- * An error message if npm kept flags that were meant for this script, because "--" was missing; otherwise undefined.
- */
+/** Returns an error message if npm swallowed this script's flags because "--" was missing; otherwise undefined. */
 function currentRefusal() {
     const script = process.env.npm_lifecycle_event;
     if (script === undefined) {

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Functions that report progress. Under the CLI, each task writes to its own file in the folder $PROGRESS, and
-# cli/setup/progress.ts shows the total. Without the CLI, progress is printed to stderr.
+# Functions that report progress. If the pulumi-kubeadm CLI started the script, each task writes to its own file in the
+# folder $PROGRESS, and cli/setup/progress.ts shows the total. Otherwise progress is printed to stderr.
 
-# Maps each task to the value of $SECONDS when its last line was printed.
+# When each task last printed a progress message, as a value of $SECONDS.
 declare -gA printed_at=()
 
-# progress TASK PERCENT [ACTIVITY]: PERCENT is "by-time" for a task that cannot measure its progress.
+# progress TASK PERCENT [ACTIVITY]: reports a task's progress. If that cannot be measured, pass "by-time" as PERCENT.
 progress() {
   if [[ -n ${PROGRESS:-} ]]; then
     printf '%s %s\n' "$2" "${3:-}" >"$PROGRESS/$1"

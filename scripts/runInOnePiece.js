@@ -8,8 +8,8 @@ const root = join(__dirname, "..");
 const { bundles = {} } = require("../package.json");
 
 /**
- * Bundles `entryPoint` and runs it in place of the module `caller`, which receives its exports. The path is relative to
- * that module.
+ * Bundles `entryPoint` and runs the bundle as the module `caller`, so that `caller` exports whatever the bundle
+ * exports. `entryPoint` is relative to the caller's folder.
  */
 module.exports = function runInOnePiece(caller, entryPoint) {
     const source = join(caller.path, entryPoint);

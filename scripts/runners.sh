@@ -4,8 +4,8 @@
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit
 
-# A command prefix that installs Pulumi and other missing software, then runs the program after "--". The loop adds
-# --online or --offline if this script was given one.
+# A command prefix that installs Pulumi and other missing software, then runs the command that follows "--". The loop
+# forwards the calling script's --online or --offline flag.
 prepare=(node cli/bin.js prepare)
 for argument; do
   [[ $argument != --@(online|offline) ]] || prepare+=("$argument")

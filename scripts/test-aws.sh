@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Creates, changes and destroys the cluster of Pulumi.staging.yaml on AWS. This costs money. With --clean, only destroys
-# what an earlier run left behind, for example after its computer crashed.
+# Creates, changes and destroys an AWS cluster based on Pulumi.staging.yaml. This costs money. With --clean, only
+# destroys what an earlier run left behind, for example after a crash.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/test-aws/account.sh
 source "$(dirname "${BASH_SOURCE[0]}")/test-aws/account.sh"
@@ -39,7 +39,7 @@ begin() {
 
 print_cost() {
   echo "This creates up to 8 small instances, a NAT gateway and a load balancer in $AWS_REGION, for about 0.50 US dollars an hour"
-  echo "(prices of eu-central-1, docs/aws.md#cost). Expect 2 hours and 1 to 2 dollars; after 4 hours it gives up and cleans up."
+  echo "(prices of eu-central-1, docs/aws.md#cost). Expect 2 hours and 1 to 2 dollars; after 4 hours the test gives up and cleans up."
 }
 
 check_requirements() {

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Prepares this computer as `npm start` does, then runs the named day-two scenarios (files in
 # test/e2e/scenarios/dayTwo). The default, `lifeCycle`, fits into a CI run on a slow machine. --all runs every scenario
-# that has not passed on this tree; see docs/releasing.md.
-#   E2E_KILLS   the number of points at which Pulumi is killed, each in a separate update: 2 by default, at most 10, or
-#               a range such as 4-10. An upgrade is killed at all ten points in one update.
+# that has not passed with the current source files; see docs/releasing.md.
+#   E2E_KILLS   the tests can kill Pulumi at ten points, each in a separate update. N selects the first N (default 2),
+#               and 4-10 selects a range. The upgrade test uses all ten points during a single upgrade.
+#               For `deadMachine`, it is how often each machine is killed (default 1).
 #   E2E_YEARS   how many times the scenario `years` repeats its changes.
 #   E2E_KEEP=1  `adoptOwn` and `adoptKubeadm` keep their machines and stack, so that mocha's --grep can resume them.
 #   E2E_KVM=1   virtual machines use KVM instead of emulation.

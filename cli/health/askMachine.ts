@@ -15,7 +15,7 @@ const inspect = new Script(
     "keepalived.sh",
 );
 
-/** The timeout for a machine's report. */
+/** How long to wait for inspect.sh to finish on a machine. */
 const reportSeconds = 20;
 
 /** The systemd services that each role must run. */

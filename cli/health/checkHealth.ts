@@ -67,8 +67,8 @@ function checkManaged(described: Described, seen: Observation, limits: Limits): 
 }
 
 /**
- * Removes a finding's fixes if any would reapply the configuration, which `obstacle` makes unsafe. Other fixes, such as
- * starting a service or freeing space in etcd, are always safe.
+ * `obstacle` is a problem that makes it unsafe to reapply the configuration. If any fix of `finding` would reapply it,
+ * this drops all of that finding's fixes. Fixes such as starting a service or freeing space in etcd are always safe.
  */
 function withoutUnsafeFixes(finding: Finding, obstacle: Finding): Finding {
     const { fixes = [], ...rest } = finding;

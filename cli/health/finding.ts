@@ -17,7 +17,7 @@ export const sections = [
 /** Whether a finding is a problem, a check that could not be made, or only information. */
 export type Severity = (typeof severities)[number];
 
-/** The section of the status that a finding belongs to. */
+/** The section of the `npm run status` output in which a finding belongs. */
 export type Section = (typeof sections)[number];
 
 /** A problem or note that a health check found. */
@@ -30,13 +30,13 @@ export interface Finding {
     readonly what: string;
     /** How to fix the problem. */
     readonly repair: string;
-    /** What the command `repair` does about it; absent if the user must act. */
+    /** The actions that `npm run repair` takes; absent if the user must fix the problem by hand. */
     readonly fixes?: readonly Fix[];
     /** Present if applying the configuration again would harm the cluster while this problem exists. */
     readonly preventsRepair?: true;
 }
 
-/** The health of a cluster or machine, which is that of its worst finding. */
+/** The health of a cluster or machine, determined by its most severe finding. */
 export type Health = "healthy" | "wrong" | "unknown";
 
 /** The overall health: that of the most severe finding. Notes do not count. */
@@ -48,7 +48,7 @@ export function healthOf(findings: readonly Finding[]): Health {
 /** Looks up a machine's health in one section of the status, such as "etcd". */
 export type HealthIn = (section: Section, subject: string) => Health;
 
-/** The exit code of `status` for each health. */
+/** Maps the cluster's health to the exit code of `npm run status`. */
 export const exitCodes: Readonly<Record<Health, number>> = { healthy: 0, wrong: 1, unknown: 2 };
 
 /** The section of the status that lists the services of a machine with this role. */

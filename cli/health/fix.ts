@@ -3,7 +3,7 @@ import type { DescribedMachine } from "../stack/described";
 /** What repair-machine.sh can do. */
 export type MachineAction = "start" | "forget" | "register" | "grant-admin";
 
-/** One thing that `repair` does. */
+/** An action that `npm run repair` can take. */
 export type Fix =
     | { readonly kind: "machine"; readonly machine: string; readonly action: MachineAction; readonly target?: string }
     /** Compacts and defragments etcd, and clears its NOSPACE alarm. */
@@ -12,7 +12,7 @@ export type Fix =
     | { readonly kind: "node"; readonly machine: string }
     /** Deletes an addon's pod, so that its controller creates a new one. */
     | { readonly kind: "pod"; readonly namespace: string; readonly name: string }
-    /** Prepares a Kubernetes object to be restored by the next run of the Command that applies it. */
+    /** Prepares an edited or deleted Kubernetes object so that reapplying its manifest restores it. */
     | { readonly kind: "object"; readonly path: string }
     /** Reruns a Pulumi Command. `name` is its resource name without the cluster or component prefix. */
     | { readonly kind: "step"; readonly name: string };
@@ -23,8 +23,8 @@ export function repairedBy(fixes: readonly Fix[], more?: string): { repair: stri
 }
 
 /**
- * A fix that reruns one of a machine's Commands. For a worker this is always `prepare`, which makes the pool's rolling
- * update rerun all of the worker's scripts.
+ * A fix that reruns one of a machine's setup scripts. For a worker, `step` is ignored and `prepare` is rerun, which
+ * makes the pool's rolling update rerun all of that worker's scripts.
  */
 export function rerun(
     { name, machineName = name, role }: DescribedMachine,

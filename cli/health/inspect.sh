@@ -93,7 +93,8 @@ report_components() {
     }' <(echo "$tasks") <(echo "$containers"))
 }
 
-# The API server's certificate from plain kubeadm is not valid for 127.0.0.1, which curl reports with exit code 60.
+# By default, kubeadm's API server certificate is not valid for 127.0.0.1, so curl exits with 60. In that case, retry
+# with the host name "kubernetes".
 is_component_ready() {
   is_healthy "$1" && return
   [[ $? == 60 && $1 == kube-apiserver ]] &&
@@ -131,11 +132,11 @@ report_etcd() {
   ask_etcd status maintenance/status '{}' || return 0
   ask_etcd members cluster/member/list '{}' || return 0
   ask_etcd alarms maintenance/alarm '{"action": "GET"}' || return 0
-  # The same read as in `etcdctl endpoint health`. It needs a quorum; the key does not exist.
+  # Read the key "health", as `etcdctl endpoint health` does. The key need not exist, but the read needs a quorum.
   ask_etcd read kv/range '{"key": "aGVhbHRo", "count_only": true}' || return 0
 }
 
-# ask_etcd NAME PATH BODY: prints the response under NAME, or the error.
+# ask_etcd NAME PATH BODY: posts BODY to etcd's /v3/PATH. Prints "etcd NAME RESPONSE" or "etcd error MESSAGE".
 ask_etcd() {
   local answer client=$pki/server
   if [[ -e $pki/healthcheck-client.crt ]]; then

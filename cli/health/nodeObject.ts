@@ -29,7 +29,10 @@ export interface Registration {
     readonly taints: readonly { readonly key: string; readonly value?: string; readonly effect: string }[];
     /** Whether the Node is annotated with the identity of its machine. */
     readonly hasIdentity: boolean;
-    /** Present if its labels and taints should not be checked, for example because a controller removes a taint. */
+    /**
+     * Present if an annotation exempts the Node from label and taint checks, for example because a controller removes
+     * one of its taints.
+     */
     readonly isIgnored?: true;
     readonly podSubnet: string | undefined;
 }

@@ -31,7 +31,7 @@ export interface LiveObject {
 
 export interface Edit {
     readonly manager: string;
-    /** The keys of `Fields` that lead to the edited field. */
+    /** The path to the edited field as FieldsV1 keys, such as ["f:spec", "f:replicas"]. */
     readonly path: readonly string[];
 }
 

@@ -4,11 +4,11 @@ export const observedNote: Finding = {
     severity: "note",
     section: "cluster",
     subject: "cluster",
-    what: "is only observed: updates leave its nodes as they are, and drift is not checked",
+    what: "is not managed (adoption: observe): updates do not change its nodes, and drift is not checked",
     repair: "to manage it, set adoption to manage, then run npm run review and npm start (docs/tasks/adopt.md)",
 };
 
-/** Advice that needs a managed cluster, or that would reset or remove a node. */
+/** Matches advice that does not work with `adoption: observe`, or that would reset or remove a node. */
 const changesNodes = /npm (start|run repair|run reboot)|\breplac|member remove|delete node/;
 
 /**
@@ -19,6 +19,6 @@ export function withManualAdvice({ severity, section, subject, what, repair }: F
     const clauses = repair.split("; ");
     const end = clauses.findIndex((clause) => changesNodes.test(clause));
     const advice =
-        end === -1 ? clauses : [...clauses.slice(0, end), "fix this by hand, since the cluster is only observed"];
+        end === -1 ? clauses : [...clauses.slice(0, end), "fix this by hand, since adoption is set to observe"];
     return { severity, section, subject, what, repair: advice.join("; ") };
 }

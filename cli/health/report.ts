@@ -47,7 +47,7 @@ export type EtcdAnswers = Readonly<Record<string, string>>;
 
 /** The state of etcd snapshots on a machine. */
 export interface Snapshots {
-    /** systemd's ActiveState of the timer; empty without a schedule. */
+    /** systemd's ActiveState of the snapshot timer; empty if snapshots are not scheduled. */
     readonly schedule: string;
     /**
      * systemd's Result of the last scheduled snapshot. It is "success" if none has run yet, and empty if snapshots are
@@ -110,7 +110,7 @@ export interface MachineReport extends SystemReport {
     readonly certificates: readonly Certificate[];
     /** Undefined on a machine without etcd. */
     readonly etcd: EtcdAnswers | undefined;
-    /** Undefined on a machine with neither a snapshot nor a schedule. */
+    /** Undefined if the machine has no etcd snapshots and no snapshot timer. */
     readonly snapshots: Snapshots | undefined;
     /** Undefined on a machine that is not a node. */
     readonly network: Network | undefined;

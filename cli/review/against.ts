@@ -7,7 +7,7 @@ import { consequences, sentence, title } from "./text";
 export function readReview(file: string, stack: string): Review {
     const review = parseFile(file);
     if (review === undefined) {
-        throw new Error(`${file} is not a saved review; "npm run review -- --save ${file}" writes one`);
+        throw new Error(`${file} is not a saved review; create one with "npm run review -- --save ${file}"`);
     }
     if (review.stack !== stack) {
         throw new Error(`${file} is a review of stack ${review.stack}, not of ${stack}`);
@@ -52,7 +52,7 @@ function linesOf({ refused, happens, documents }: Review): string[] {
     ];
 }
 
-/** Names the machines with the same Pulumi operations in both reviews but different inputs, such as a new secret. */
+/** Lists the machines whose Pulumi operations match the saved review but whose inputs, such as a secret, differ. */
 function changedChecksums(reviewed: Review, now: Review): string[] {
     const steps = Object.entries(now.checksums).filter(([name, sum]) => (reviewed.checksums[name] ?? sum) !== sum);
     // These bookkeeping resources change whenever any other resource does, so name them only if nothing else differs.

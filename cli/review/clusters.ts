@@ -5,9 +5,9 @@ import { type Diagnostic, nameOf, parentOf, type Preview, type Step, typeOf, typ
 
 /** The part of a preview that belongs to one cluster. */
 export interface ClusterPreview {
-    /** The name of its KubeadmCluster; undefined for a cluster that is not a component. */
+    /** The name of the KubeadmCluster component; undefined if the cluster is configured in the stack file. */
     readonly name: string | undefined;
-    /** Its `clusterName`, if the preview has it. */
+    /** The cluster's `clusterName` setting; undefined if the preview does not include it. */
     readonly clusterName: string | undefined;
     readonly steps: readonly Step[];
     /** The URNs of the resources that the program declares, including the unchanged ones. */
@@ -19,7 +19,7 @@ export interface ClusterPreview {
 export interface SplitPreview {
     /** The KubeadmCluster components, sorted by name. */
     readonly components: readonly ClusterPreview[];
-    /** The cluster that is configured in the stack file. It has no steps if the program uses KubeadmCluster instead. */
+    /** The cluster configured in the stack file. Its `steps` are empty if the stack uses KubeadmCluster components. */
     readonly program: ClusterPreview;
     /** Planned operations on resources that the user declared alongside the KubeadmCluster components. */
     readonly otherSteps: readonly Step[];

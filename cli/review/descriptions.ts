@@ -22,12 +22,12 @@ interface WorkerSettings {
     readonly kubeletExtraArgs?: ExtraArgs;
 }
 
-/** The inputs of a pool's component that individual workers can override, and those overrides. */
+/** A worker pool's labels, taints and kubelet flags. `nodes` holds the per-worker overrides. */
 interface PoolInputs extends WorkerSettings {
     readonly nodes?: Readonly<Record<string, WorkerSettings>>;
 }
 
-/** Collects the documents of each existing machine and addon from the inputs of the changed components. */
+/** Reads the old and new configuration of each existing machine and addon from the changed components' inputs. */
 export function descriptions(cluster: ClusterSteps): Description[] {
     const components = cluster.steps.filter(({ urn }) => typeOf(urn).startsWith("kubeadm:index:"));
     const ofType = (type: string) =>
@@ -42,8 +42,9 @@ export function descriptions(cluster: ClusterSteps): Description[] {
 }
 
 /**
- * A node's configuration documents before and after the update. Older releases (state formats 1 and 2) stored them all
- * in the node's component, so a newly created pool or shared document is compared with that component's old inputs.
+ * A node's configuration before and after the update. Older releases (state formats 1 and 2) stored all of it in the
+ * node's own Pulumi component. If this update moves it to a worker pool's component or a shared one, the old values are
+ * read from the node's component.
  */
 function describeNode(
     name: string,
@@ -67,14 +68,15 @@ function fromPool(name: string, pool: Step | undefined, formerInputs: Inputs): O
     if (pool?.op === "update") {
         return { before: workerInputs(name, before), after: workerInputs(name, after) };
     }
-    // The former JoinConfiguration has the machine's address and flags, so it cannot be compared with the pool's.
+    // Older releases stored a JoinConfiguration per worker, including its address and flags. That cannot be compared
+    // with the pool's JoinConfiguration, so show it as unchanged.
     const { nodeConfiguration } = formerInputs;
     return pool?.op === "create" && nodeConfiguration !== undefined
         ? { before: formerInputs, after: { ...workerInputs(name, after), nodeConfiguration } }
         : { before: {}, after: {} };
 }
 
-/** Merges a worker's own settings over its pool's, and shows its taints and flags as kubeadm gets them. */
+/** Merges a worker's overrides into its pool's settings, and renders the resulting kubeadm JoinConfiguration. */
 function workerInputs(name: string, { nodes, kubeletExtraArgs, ...pool }: PoolInputs): Inputs {
     const own = nodes?.[name] ?? {};
     const taints = [...(pool.taints ?? []), ...(own.taints ?? [])];

@@ -19,10 +19,13 @@ export interface DocumentChange {
 /** Number of context lines around a change. */
 const context = 2;
 
-/** Inputs that are not part of a machine's configuration. */
+/** Pulumi component inputs that are left out of the configuration diffs. */
 const notDocuments = ["address", "role", "maxUnavailable"];
 
-/** The changed documents of existing nodes, etcd members and load balancers. Identical changes are merged. */
+/**
+ * Diffs the configuration (such as KubeletConfiguration) of existing nodes, etcd members and load balancers. Machines
+ * with identical changes share one diff.
+ */
 export function documentChanges(cluster: ClusterSteps): DocumentChange[] {
     const changes = descriptions(cluster)
         .sort((one, other) => byNumber(one.name, other.name))
@@ -63,8 +66,8 @@ function changesOf({ name, before, after }: Description): Change[] {
 }
 
 /**
- * The title of an input. kubeadm's documents are titled by their kind: clusterConfiguration becomes
- * ClusterConfiguration.
+ * The heading for the diff of a component input. kubeadm configuration is shown under its `kind`, so
+ * clusterConfiguration becomes ClusterConfiguration.
  */
 function titleOf(key: string): string {
     return key.endsWith("Configuration") ? key.charAt(0).toUpperCase() + key.slice(1) : key;

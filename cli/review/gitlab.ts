@@ -66,7 +66,7 @@ async function request({ url, token }: MergeRequest, path: string, init: Request
     const headers = { "PRIVATE-TOKEN": token, "Content-Type": "application/json" };
     const response = await fetch(`${url}${path}`, { ...init, headers });
     if (!response.ok) {
-        throw new Error(`${url} answers ${response.status} ${response.statusText}; REVIEW_TOKEN needs the api scope`);
+        throw new Error(`${url} returned ${response.status} ${response.statusText}; REVIEW_TOKEN needs the api scope`);
     }
     return response;
 }

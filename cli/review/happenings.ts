@@ -37,7 +37,7 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
     const effects = announcementsIn(preview.diagnostics).flatMap(({ effect }) => effect ?? []);
     const announced = effects.filter(({ removes }) => !removes).map(happeningOf);
     const removals = effects.filter(({ removes }) => removes);
-    // An adoption creates the resources of machines and addons that are already running.
+    // Adopting an existing cluster creates Pulumi resources for machines and addons that are already running.
     const adopts = effects.some(({ cause }) => cause === "adoption");
     const members = preview.steps.filter(({ urn }) => typeOf(urn) === "kubeadm:index:EtcdMember");
     const balancers = preview.steps.filter(
@@ -64,7 +64,7 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
     ];
 }
 
-/** The changes of the user's own resources in a stack with KubeadmCluster components. */
+/** Lists changes to the resources that the user declared alongside the KubeadmCluster components. */
 export function otherHappenings(steps: readonly Step[]): Happening[] {
     return otherChanges(steps).map((change) => ({ outsideClusters: true, ...resourceHappening(change) }));
 }
@@ -119,7 +119,10 @@ function group(steps: readonly Step[], op: string, what: string): Happening[] {
     return nodes.length === 0 ? [] : [happening(nodes.sort(byNumber), what)];
 }
 
-/** Lists scripts that rerun on machines with no logged configuration change, as after an upgrade of this package. */
+/**
+ * Lists the scripts that run again on machines for which the preview announces no configuration change. This happens,
+ * for example, after pulumi-kubeadm itself is upgraded.
+ */
 function repeatedSteps(cluster: ClusterSteps, announced: readonly Happening[]): Happening[] {
     const known = new Set(announced.flatMap(({ nodes }) => nodes));
     const bySteps = new Map<string, string[]>();
@@ -134,10 +137,13 @@ function firstSnapshots(steps: readonly Step[]): Happening[] {
     const nodes = steps
         .filter(({ op }) => op === "create")
         .flatMap(({ urn }) => /^(.+)-first-snapshot$/.exec(nameOf(urn))?.[1] ?? []);
-    return nodes.length === 0 ? [] : [happening(nodes.sort(byNumber), "takes an etcd snapshot, nothing restarts")];
+    return nodes.length === 0 ? [] : [happening(nodes.sort(byNumber), "takes an etcd snapshot without a restart")];
 }
 
-/** Reports the addons that become managed in an adoption. The preview cannot tell which are already installed. */
+/**
+ * Lists the addons that pulumi-kubeadm takes over when it adopts an existing cluster. The preview cannot tell which of
+ * them are already installed.
+ */
 function adoptedAddons(steps: readonly Step[]): Happening[] {
     return steps
         .filter(({ urn, op }) => typeOf(urn) === "kubeadm:index:Addon" && op === "create" && !isOptionalAddon(urn))

@@ -1,7 +1,7 @@
 import { type Happening, wholeCluster } from "./happenings";
 import { nameOf, parentOf, type Step, typeOf } from "./preview";
 
-/** The named kubeconfigs that are granted, changed, renewed or revoked, sorted by name. */
+/** Lists the entries of the `kubeconfigs` config key that are added, changed, renewed or revoked, sorted by name. */
 export function kubeconfigChanges(steps: readonly Step[]): Happening[] {
     const urns = steps
         .flatMap((step) => [step.urn, parentOf(step)])

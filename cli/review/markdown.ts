@@ -8,7 +8,7 @@ const sizeLimit = 65_536 - 1024;
 /** Diffs are collapsed if together they have more lines than this. */
 const openLines = 25;
 
-/** The first line of a comment. A CI job uses it to find and update its earlier comment. */
+/** The hidden first line of the pull request comment. A CI job uses it to find and update its earlier comment. */
 function marker({ stack, cluster }: Review): string {
     return `<!-- pulumi-kubeadm review of ${stack}${cluster === undefined ? "" : `, cluster ${escaped(cluster)}`} -->`;
 }
@@ -55,7 +55,7 @@ function errorBlocks(lines: readonly string[]): string[] {
 /** Joins the parts that fit, in their order, and appends the number of omitted ones. */
 function joinWithinLimit(parts: readonly string[], limit: number): string {
     const left = (count: number): string =>
-        `${count === 1 ? "1 part is" : `${count} parts are`} too long for a comment; \`npm run review\` shows all.`;
+        `${count === 1 ? "1 part is" : `${count} parts are`} too long for a comment; run \`npm run review\`.`;
     const shown: string[] = [];
     let room = limit - left(parts.length).length - 2;
     for (const part of parts) {

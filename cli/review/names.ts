@@ -12,7 +12,7 @@ export function namesInShort(names: readonly string[]): string {
     return runs.flatMap((run) => (run.length > 2 ? [`${run.at(0) ?? ""} to ${run.at(-1) ?? ""}`] : run)).join(", ");
 }
 
-/** Whether `next` has the next number in the same pool. */
+/** Whether two names are consecutive, such as worker-2 and worker-3. */
 function follows(name: string, next: string): boolean {
     const [, pool, number] = /^(.*-)(\d+)$/.exec(name) ?? [];
     return pool !== undefined && next === `${pool}${String(Number(number) + 1)}`;

@@ -4,8 +4,8 @@ import { nameOf, type Plan } from "./preview";
 
 /**
  * A checksum of each resource's change, by resource name. It detects changed scripts and secrets, which the preview
- * does not show. A cluster's secrets cannot be brute-forced from a checksum, because its private keys are hashed with
- * them. The user's own resources (`otherUrns`) lack that protection, so their secrets are left out.
+ * does not show. Cluster secrets are hashed together with private keys, so they cannot be brute-forced from a checksum.
+ * User-defined resources (`otherUrns`) lack that protection, so their secrets are not hashed.
  */
 export function checksums(
     { resourcePlans = {} }: Plan,
@@ -24,7 +24,10 @@ export function checksums(
     return Object.fromEntries([...changes].map(([name, texts]) => [name, checksum(texts.join("\n"))]));
 }
 
-/** The inputs of a user's resource, without secrets and auto-naming suffixes. The suffixes differ in each preview. */
+/**
+ * Prepares the inputs of a user-defined resource for comparison. Masks secrets, and strips Pulumi's random name
+ * suffixes, which differ in each preview.
+ */
 function comparableInputs(inputs: unknown, names: ReadonlySet<string>): unknown {
     const withoutSuffix = (word: string): string =>
         [/-?[0-9a-f]{8}$/, /-?[0-9a-f]{7}$/]

@@ -22,7 +22,7 @@ interface ResourcePlan {
 export interface Violation {
     readonly resourceUrn?: string;
     readonly policyName: string;
-    /** The policy's description on the first line, then the resource's problem. */
+    /** The first line describes the policy. The rest says how the resource violates it. */
     readonly message: string;
     readonly enforcementLevel: string;
 }
@@ -55,7 +55,7 @@ export function readPreview(text: string): Preview {
     if (preview === undefined) {
         throw new Error(`Pulumi printed no preview${text.trim() === "" ? "" : `:\n${text.trim()}`}`);
     }
-    // The format is Pulumi's, so it is not validated. Pulumi omits empty lists and messages.
+    // This JSON comes from Pulumi, so it is not validated. Pulumi omits empty lists and empty messages.
     const { steps = [], diagnostics = [] } = JSON.parse(preview) as {
         steps?: Step[];
         diagnostics?: (Omit<Diagnostic, "message"> & { message?: string })[];

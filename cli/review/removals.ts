@@ -10,8 +10,8 @@ const platformMachineTypes = /^kubeadm:platforms:(Local|Host|Aws)Machine$/;
 const machineResourceTypes = /^(command:|aws:ec2\/instance:)/;
 
 /**
- * Machine removals that Pulumi plans but the program did not log. This happens when a failed removal is retried: the
- * stack outputs no longer list the node, although some of its resources remain.
+ * Finds machines that Pulumi will remove although no log message in the preview announces it. This happens when a
+ * failed removal is retried: the stack outputs no longer list the node, but some of its resources remain.
  */
 export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly Effect[]): Effect[] {
     const deleted = cluster.steps.filter(({ op }) => op === "delete").map(({ urn }) => urn);
@@ -46,7 +46,7 @@ function platformMachineOf(urn: string): string {
     return nameOf(urn).replace(/^machines-/, "");
 }
 
-/** False for a component that groups workers, and for a machine's auxiliary resources. */
+/** Whether a resource name is a machine's name, such as `worker-1`. False for `worker-pool` or `worker-1-join`. */
 function isMachineName(name: string): boolean {
     return kindOf(name) === "support" || /-\d+$/.test(name);
 }

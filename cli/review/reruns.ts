@@ -15,8 +15,8 @@ const scriptDescriptions: Readonly<Record<string, string>> = {
     membership: "its labels and taints are set",
     prepare: "its operating system is checked, and reconfigured where needed",
     rollout: "an unfinished rollout resumes, and reconciles the node if needed",
-    sysctls: "its kernel parameters are set again, nothing restarts",
-    "sysctls-globs": "its kernel parameters are set again, nothing restarts",
+    sysctls: "its kernel parameters are reapplied without a restart",
+    "sysctls-globs": "its kernel parameters are reapplied without a restart",
     settle: "its configuration is reconciled, and services restart if needed",
 };
 
@@ -30,7 +30,7 @@ export function reruns(cluster: ClusterSteps): Map<string, string> {
     return new Map([...byNode].map(([node, texts]) => [node, [...texts].join(", ")]));
 }
 
-/** The reruns on machines that have their own component. */
+/** The scripts that run again on control planes, etcd members and load balancers. */
 function machineReruns(steps: readonly Step[]): Rerun[] {
     const createdOrDeleted = new Set(
         steps.filter(({ op }) => op === "create" || op === "delete").map(({ urn }) => urn),
@@ -61,8 +61,8 @@ function workerReruns(cluster: ClusterSteps): Rerun[] {
 }
 
 /**
- * The scripts that a pool's rolling update reruns on its workers. `renewed` are the workers that get a new `prepare` or
- * `join` Command.
+ * The scripts that run again on a pool's workers during a rolling update. `renewed` lists the workers whose `prepare`
+ * or `join` Pulumi Command is created or replaced.
  */
 function rolloutReruns(
     { urn, oldState, newState }: Step,
@@ -74,7 +74,7 @@ function rolloutReruns(
     const resumes = from === to && !renewed.some(isInPool);
     return staying.filter(isInPool).flatMap((node) => {
         const [was, is] = [before.get(node), after.get(node)];
-        // A revision that is unknown in the preview counts as changed.
+        // If the preview cannot tell whether a worker's configuration changes, assume that it does.
         if (is === undefined || was?.machine !== is.machine || renewed.includes(node)) {
             return [{ node, script: "settle" }];
         }

@@ -18,9 +18,9 @@ export interface Review {
     readonly advice: readonly string[];
     readonly happens: readonly Happening[];
     readonly documents: readonly DocumentChange[];
-    /** Every resource that changes, as `operation name`, for the comparison with a saved review. */
+    /** One entry per changed resource, such as "create worker-1-join". Used to compare with a saved review. */
     readonly steps: readonly string[];
-    /** A checksum of each resource's change, by resource name. Empty without Pulumi's plan. */
+    /** A checksum of each resource's change, by resource name. Empty if `--save-plan` produced no plan. */
     readonly checksums: Readonly<Record<string, string>>;
 }
 
@@ -83,7 +83,7 @@ function selected(stack: string, split: SplitPreview, cluster: string | undefine
     return found?.name;
 }
 
-/** The cluster's name to show in a line, which is needed only if the stack has several clusters. */
+/** The cluster name to prefix output lines with; undefined unless the stack has several clusters. */
 function labelOf({ components }: SplitPreview, name: string | undefined): string | undefined {
     return components.length > 1 ? name : undefined;
 }
@@ -114,7 +114,7 @@ function omissionWarning({ components, otherSteps }: SplitPreview, only: string)
     ];
     return omitted.length === 0
         ? []
-        : [`the update also changes ${omitted.join(" and ")}; review without --cluster to see everything`];
+        : [`the update also changes ${omitted.join(" and ")}; rerun without --cluster to see everything`];
 }
 
 /** The lines of the preview's errors, without Pulumi's closing "preview failed". */

@@ -3,7 +3,10 @@ import type { MachineKind } from "../../components/changes/dataLoss";
 
 const supportMachines = [loadBalancer, secondLoadBalancer, admin, bastion];
 
-/** Stably sorts changes as `pulumi up` applies them: load balancers and bastion, etcd, control planes, workers. */
+/**
+ * Sorts changes into the order in which `pulumi up` applies them: load balancers and bastion, etcd, control planes,
+ * workers. The sort is stable.
+ */
 export function inUpdateOrder<Change extends { readonly nodes: readonly string[] }>(
     changes: readonly Change[],
 ): Change[] {

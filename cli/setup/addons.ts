@@ -23,7 +23,7 @@ interface Needs {
     readonly images: readonly string[];
 }
 
-/** Chooses the script that provides the addons of the stack file. Changes nothing. */
+/** Chooses the script that downloads or builds the addons configured in the stack file, but does not run it. */
 export function addonSetup({ mode }: Source, summary: StackSummary): AddonSetup {
     const { architecture } = downloadTarget();
     if (mode === "offline") {
@@ -43,7 +43,7 @@ export function addonList(summary: StackSummary, architecture: Architecture): st
     ].join("\n");
 }
 
-/** Keys with invalid values are ignored, since the check of the configuration reports them. */
+/** The files and images that the addons need. Ignores invalid config values, since config validation reports them. */
 function needsOf({ values }: StackSummary, architecture: Architecture): Needs {
     const { given } = readKeys(Object.fromEntries(addonKeys.map((key) => [key, rawValue(values[key])])));
     const files = addonDownloads(given)
@@ -75,7 +75,7 @@ function offlineSetup({ files, images }: Needs): AddonSetup {
     const args = [...new Set(needs.flatMap(({ build }) => build ?? []))];
     const missing = needs.flatMap(({ title, build, isPresent }) => (build === undefined && !isPresent ? [title] : []));
     const problem =
-        `the local mirror lacks ${missing.join(", ")}, which cannot be built; start once with --online, ` +
+        `the local mirror lacks ${missing.join(", ")}, which cannot be built; run once with --online, ` +
         `or set "file" instead of "url" for each chart or manifest, and save each image as ${mirror}/images/IMAGE.tar`;
     return {
         calls: args.length === 0 ? [] : [{ path: "offline/build-addon.sh", args }],

@@ -9,7 +9,7 @@ import { downloadTarget } from "./system";
 
 const task = "download-conformance";
 
-/** Downloads or builds e2e.test, ginkgo and kubectl of a Kubernetes version, once. Returns their folder. */
+/** Downloads or builds e2e.test, ginkgo and kubectl for a Kubernetes version, unless cached. Returns their folder. */
 export async function conformanceSuite({ mode }: Source, version: string): Promise<string> {
     if (mode === "offline") {
         return runScript({ path: "offline/build-conformance.sh", args: [version] });

@@ -8,7 +8,7 @@ export interface Cost {
 type Row = readonly [seconds: number, downloadMegabytes: number, diskMegabytes: number];
 
 const costs = new Map<string, Row>([
-    // Offline builds.
+    // Tasks that build software from source, in offline mode.
     ["pulumi", [235, 350, 3500]],
     ["language-nodejs", [30, 20, 300]],
     ["providers", [85, 120, 1700]],

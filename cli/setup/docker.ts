@@ -22,7 +22,10 @@ export async function stopOwnDocker(): Promise<void> {
     }
 }
 
-/** Lists why Docker cannot run the machines. If `localSshPort` is unset, also checks that their IPs are reachable. */
+/**
+ * Lists the problems that prevent Docker from running the machine containers. If `localSshPort` is unset, also checks
+ * that container IPs are reachable from this computer.
+ */
 export async function dockerProblems(hasSshPort: boolean): Promise<string[]> {
     const output = await call(hasSshPort ? "docker_problem" : "docker_problem; route_problem");
     return output.split("\n").filter((line) => line !== "");

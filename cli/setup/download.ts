@@ -48,7 +48,7 @@ export async function downloadFile(task: string, url: string, file: string): Pro
     reportProgress(task, 100);
 }
 
-/** The last percentage in a piece of curl's progress bar. */
+/** Extracts the latest percentage from a chunk of curl's progress bar output. */
 export function percentOfBar(text: string): number | undefined {
     const digits = [...text.matchAll(/(\d+)[.,]\d%/g)].at(-1)?.[1];
     return digits === undefined ? undefined : Number(digits);
@@ -74,8 +74,8 @@ export async function extract(archive: string, members: readonly string[] = []):
 }
 
 /**
- * Creates a folder of the cache atomically. `fill` works in a scratch folder, and returns the subfolder to publish.
- * This needs no lock: concurrent runs have separate scratch folders, and the first rename wins.
+ * Creates a cache folder atomically. `fill` writes into a scratch folder and returns the path to rename to `folder`. No
+ * lock is needed: concurrent runs have separate scratch folders, and the first rename wins.
  */
 export async function createInCache(folder: string, fill: (scratch: string) => Promise<string>): Promise<void> {
     const parent = dirname(folder);

@@ -31,12 +31,15 @@ function finishedSeconds({ task, percent, runningSeconds }: TaskProgress): numbe
     return percent === "by-time" ? Math.min(runningSeconds, seconds * 0.9) : (seconds * percent) / 100;
 }
 
-/** Estimates the time left from the speed so far. The 120 s terms smooth the estimate while little work is done. */
+/** Estimates the time left from the speed so far. Adding 120 s to `elapsed` and `finished` steadies early estimates. */
 export function secondsLeft(total: number, finished: number, elapsed: number): number {
     return Math.floor(((total - finished) * (elapsed + 120)) / (finished + 120));
 }
 
-/** The minutes left to show, rounded up to a multiple of 1, 2 or 5. Small increases are ignored, to avoid flicker. */
+/**
+ * The remaining minutes to display, rounded up: in steps of 2 above 10 minutes, and in steps of 5 above 20. Small
+ * increases are ignored, to avoid flicker.
+ */
 export function steadyMinutes(shown: number, seconds: number): number {
     const exact = Math.ceil(seconds / 60);
     const step = exact > 20 ? 5 : exact > 10 ? 2 : 1;

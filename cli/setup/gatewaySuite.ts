@@ -9,12 +9,12 @@ import { runScript } from "./script";
 import type { Source } from "./source";
 
 /**
- * Builds Gateway API's conformance suite, of which upstream ships no binary, and returns its folder. Offline and on
- * platform `local`, the folder also has the image of the echo server.
+ * Builds the Gateway API conformance suite, since upstream publishes no binary, and returns its folder. In offline mode
+ * or on platform `local`, the folder also contains the echo server image.
  */
 export async function gatewaySuite({ mode }: Source, platform: string): Promise<string> {
     if (!isOnPath("go")) {
-        throw new Error("--gateway builds the suite with Go, which is not on PATH; see https://go.dev/doc/install");
+        throw new Error("--gateway needs Go to build the suite, but go is not on PATH; see https://go.dev/doc/install");
     }
     if (mode === "offline" || platform === "local") {
         return runScript({ path: "offline/build-gateway-conformance.sh" });

@@ -16,7 +16,10 @@ export interface OpenOptions {
     readonly acceptsLostState?: boolean;
 }
 
-/** Prepares the stack for any Pulumi command. Installs a missing Pulumi CLI, except in a user's own Pulumi project. */
+/**
+ * Prepares the stack so that Pulumi commands can run on it. Installs the Pulumi CLI if it is missing, unless the stack
+ * belongs to a user's own Pulumi project.
+ */
 export async function openStack(stack: Stack, options: OpenOptions = {}): Promise<void> {
     if (!stack.isProgram) {
         connect(stack);

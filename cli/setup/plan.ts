@@ -33,7 +33,7 @@ export function announcePlan({ work }: Plan): void {
     say(
         `Some software is not cached yet. Setup downloads about ${gigabytes(downloadMegabytes)}, ` +
             `needs up to ${gigabytes(diskMegabytes)} of disk and takes about ${minutes} min. ` +
-            `If it is interrupted, the next start resumes it. Later starts reuse the software in ${cacheFolder()}.`,
+            `If it is interrupted, the next run resumes it. Later runs reuse the software in ${cacheFolder()}.`,
     );
 }
 

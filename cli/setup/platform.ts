@@ -31,7 +31,7 @@ export async function preparePlatform(source: Source, summary: StackSummary): Pr
     }
 }
 
-/** Adds these Kubernetes versions and addons to the local mirror and builds the machine image, for new machines. */
+/** Prepares for creating machines: adds `versions` and `addons` to the local mirror and builds the Docker image. */
 export async function prepareMachines(
     source: Source,
     versions: readonly string[],
@@ -61,7 +61,8 @@ export async function planPlatform(source: Source, summary: StackSummary): Promi
 }
 
 /**
- * Lists the tasks that would fill the local mirror. Errors, such as an unsupported version, are returned, not thrown.
+ * Lists the downloads or builds needed to add a Kubernetes version to the local mirror. Returns errors, such as an
+ * unsupported version, instead of throwing them.
  */
 async function planMirror(source: Source, version: string): Promise<ScriptPlan> {
     try {

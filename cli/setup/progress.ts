@@ -46,7 +46,7 @@ export function endProgress(): void {
     }
 }
 
-/** Records a task's progress, if a display is active. */
+/** Records a task's progress. Does nothing unless a progress line is being shown. */
 export function reportProgress(task: string, percent: TaskProgress["percent"], activity = ""): void {
     if (display !== undefined) {
         writeFileSync(join(display.folder, task), `${percent} ${activity}\n`);

@@ -13,7 +13,7 @@ export const pulumiVersion = "3.259.0";
 const oldestVersion = "3.256.0";
 const releases = "get.pulumi.com/releases/sdk";
 
-/** The checksum file of `pulumiVersion`, as a URL without the scheme. */
+/** The URL (without https://) of the checksum file for the Pulumi CLI download. */
 export const pulumiChecksums = `${releases}/pulumi-${pulumiVersion}-checksums.txt`;
 
 /** The folder of a suitable official Pulumi CLI: the user's own, or one that was downloaded earlier. */

@@ -3,7 +3,7 @@ import { packageRoot } from "../../base/packageRoot";
 import { ReportedError } from "../stack/command";
 import { capture } from "../stack/process";
 
-/** A call of one of the package's bash scripts. They run on Linux only. */
+/** An invocation of a bash script in this package. These scripts run only on Linux. */
 export interface ScriptCall {
     /** Relative to the package's root. */
     readonly path: string;

@@ -14,8 +14,8 @@ export function versionOrDefault(version: string): string {
 }
 
 /**
- * The input of scripts/download-mirror.sh: "NAME PATH SHA256-OR-DASH CHECKSUM-FILE" for each file, "image NAME" for
- * each image.
+ * Builds the input for scripts/download-mirror.sh: one "NAME PATH SHA256 CHECKSUM-FILE" line per file, and one "image
+ * NAME" line per image. SHA256 is "-" if no checksum is pinned.
  */
 export function softwareList(version: string, architecture: Architecture): string {
     const kubernetes = versionOrDefault(version);

@@ -9,7 +9,7 @@ export interface SourceOptions {
 /** Declares `--online` and `--offline`. If both are given, the last one counts. */
 export function addSourceOptions(command: Command): void {
     command
-        .option("--online", "download the official Pulumi and Kubernetes")
+        .option("--online", "download the official Pulumi and Kubernetes releases")
         .option("--offline", "build Pulumi and Kubernetes from source instead")
         .on("option:online", () => command.setOptionValue("source", "online"))
         .on("option:offline", () => command.setOptionValue("source", "offline"));

@@ -7,7 +7,8 @@ import type { Source } from "./source";
 const buildToolchain = { path: "offline/build-toolchain.sh" };
 
 /**
- * Downloads or builds the Pulumi CLI if needed, and puts it first on PATH. Online, Pulumi downloads its own plugins.
+ * Downloads or builds the Pulumi CLI if needed, and puts it first on PATH. In online mode, Pulumi downloads the plugins
+ * itself.
  */
 export async function useToolchain({ mode }: Source): Promise<void> {
     if (mode === "online") {

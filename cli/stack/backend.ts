@@ -31,10 +31,10 @@ export function userBackend(stack: Stack): string | undefined {
     }
     const logins = readIfPresent(join(variable("PULUMI_HOME") ?? join(homedir(), ".pulumi"), "credentials.json"));
     if (logins.includes('"$pulumiSecureStore"')) {
-        return "the backend of pulumi login";
+        return "the backend selected by pulumi login";
     }
-    const withoutLogin = stack.isProgram ? undefined : "the backend of the project";
-    const ofToken = variable("PULUMI_ACCESS_TOKEN") === undefined ? withoutLogin : "the backend of PULUMI_ACCESS_TOKEN";
+    const withoutLogin = stack.isProgram ? undefined : "the project's backend";
+    const ofToken = variable("PULUMI_ACCESS_TOKEN") === undefined ? withoutLogin : "Pulumi Cloud (PULUMI_ACCESS_TOKEN)";
     return /"current":\s*"([^"]+)"/.exec(logins)?.[1] ?? ofToken;
 }
 
@@ -52,7 +52,7 @@ export function checkpointFile(stack: Stack): string | undefined {
         .find((file) => existsSync(file));
 }
 
-/** An error message if the stack seems to be in another Pulumi backend than the selected one. */
+/** Returns an error message if the stack seems to be stored in a Pulumi backend other than the selected one. */
 export function backendProblem(stack: Stack): string | undefined {
     const { name, qualifiedName, folder } = stack;
     const [selected, builtIn] = [userBackend(stack), builtInBackend(stack)];
@@ -67,7 +67,7 @@ export function backendProblem(stack: Stack): string | undefined {
     const organization = qualifiedName.slice(0, -name.length);
     return ["", "organization/", `organization/${projectName}/`].includes(organization)
         ? undefined
-        : `the organization of ${qualifiedName} is in Pulumi Cloud, and you are not logged in; run pulumi login, or leave out ${organization}`;
+        : `the organization of ${qualifiedName} is in Pulumi Cloud, and you are not logged in; run pulumi login, or remove ${organization} from the stack name`;
 }
 
 /** Whether the user has set a Pulumi passphrase. As in Pulumi, an empty PULUMI_CONFIG_PASSPHRASE counts as set. */
@@ -75,7 +75,7 @@ export function hasOwnPassphrase(): boolean {
     return "PULUMI_CONFIG_PASSPHRASE" in process.env || variable("PULUMI_CONFIG_PASSPHRASE_FILE") !== undefined;
 }
 
-/** Sets Pulumi's environment for the stack's backend. Creates the built-in backend if the user has none. */
+/** Points Pulumi at the stack's backend. If the user has not selected one, creates a file backend in `.state/STACK`. */
 export function useBackend(stack: Stack): void {
     const problem = backendProblem(stack);
     if (problem !== undefined) {

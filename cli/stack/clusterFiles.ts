@@ -25,7 +25,8 @@ export function writeClusterFiles(stack: Stack, cluster: Cluster): string {
     };
     if (usesAgent) {
         rmSync(join(folder, "login-key"), { force: true });
-        // The SSH agent is still needed, even if the stack file already has an SSH key that no update has applied yet.
+        // The cluster was deployed with the SSH agent. Keep using it, even if the stack file has since been given an
+        // SSH key.
         revealAgent();
     }
     if (bastion === undefined) {

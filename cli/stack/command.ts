@@ -4,7 +4,7 @@ import type { Stack } from "./stack";
 /** A subcommand of `pulumi-kubeadm`. `cli/main.ts` adds `--cwd`, `--stack` and `--help` to each. */
 export interface CommandDefinition {
     readonly name: string;
-    /** One line for the list of commands. */
+    /** A one-line summary, shown in the command list of `--help`. */
     readonly summary: string;
     readonly description: string;
     /** Examples for `--help`: the arguments after the command's name, and what they do. */

@@ -20,7 +20,7 @@ export function connect(stack: Stack): void {
     }
     if (usesBuiltInBackend(stack) && !existsSync(builtInBackend(stack))) {
         refuseMissingState(stack);
-        throw new Error(`no cluster of stack ${stack.name} was started from this folder; run npm start`);
+        throw new Error(`stack ${stack.name} has not been deployed from this folder; run npm start`);
     }
     useBackend(stack);
 }

@@ -81,7 +81,7 @@ export function describeCluster(cluster: Cluster, keyFolder: string): Described 
 export function requireManaged({ isObserved }: Described, command: string): void {
     if (isObserved) {
         throw new Error(
-            `${command} is refused, because the cluster is only observed; set adoption to manage and run npm start first (docs/tasks/adopt.md)`,
+            `${command} is refused, because adoption is set to observe; set it to manage and run npm start first (docs/tasks/adopt.md)`,
         );
     }
 }

@@ -103,7 +103,7 @@ async function initStack(stack: Stack, salt: string): Promise<void> {
 }
 
 function adoptionAdvice({ folder }: Stack): string {
-    return `If it is lost for good, rename ${folder}; on platform hosts, npm run adopt then re-adopts the running cluster (docs/tasks/adopt.md)`;
+    return `If it is lost for good, rename ${folder}; on platform hosts, you can then import the running cluster with npm run adopt (docs/tasks/adopt.md)`;
 }
 
 function throwIfNotCreated({ name }: Stack, failure: string | undefined): void {

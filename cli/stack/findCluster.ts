@@ -25,7 +25,7 @@ export async function findCluster(stack: Stack): Promise<Cluster> {
     return parseCluster(outputs, component);
 }
 
-/** Reads the stack outputs, and the larger state only if `adminOutputs: false` has moved the credentials there. */
+/** Reads the stack outputs. If `adminOutputs: false` hides the credentials, reads the full Pulumi state as well. */
 async function programOutputs(stack: Stack): Promise<ClusterOutputs> {
     const outputs = parseJson(
         await pulumiOutput(stack, ["stack", "output", "--json", "--show-secrets"]),
@@ -60,7 +60,10 @@ export async function findClusterResources(stack: Stack): Promise<{ cluster: Clu
     return { cluster: parseCluster(outputs, component), resources: all.filter(({ urn }) => urns.has(urn)) };
 }
 
-/** The current resources. The outputs of the stack include those that `adminOutputs: false` hides. */
+/**
+ * Parses the current resources from `pulumi stack export`. Outputs hidden by `adminOutputs: false` are merged back into
+ * the stack's outputs.
+ */
 function resourcesInExport(text: string): ExportedResource[] {
     const { deployment } = parseJson(text) as { deployment?: { resources?: readonly ExportedResource[] } | null };
     const resources = (deployment?.resources ?? []).filter((resource) => resource.delete !== true);

@@ -11,16 +11,16 @@ export type NodeSettings = Pick<Pool, "labels" | "taints">;
 /** What the program manages in a cluster, according to the Pulumi state. */
 export interface Inventory {
     readonly objects: readonly OwnedObject[];
-    /** By the name of the Node. */
+    /** Each node's settings, by Node name. */
     readonly nodes: ReadonlyMap<string, NodeSettings>;
     readonly sysctls: Readonly<Record<string, string | number>>;
     /** The revision of the Pulumi state. */
     readonly serial: number;
-    /** Looks up a Command's URN by its resource name without the cluster or component prefix. */
+    /** Returns the URN of a Pulumi Command. `step` is its resource name, minus the cluster or component prefix. */
     readonly urnOf: (step: string) => string | undefined;
 }
 
-/** Reads the inventory from the inputs of the cluster's components, which all pulumi-kubeadm releases save. */
+/** Builds the inventory from component inputs in the Pulumi state. Every version of pulumi-kubeadm saves those. */
 export function inventoryOf(cluster: Cluster, resources: readonly ExportedResource[]): Inventory {
     const { prefix, facts, nodes } = cluster;
     const byName = (type: string): Map<string, ExportedResource> =>

@@ -23,7 +23,7 @@ export async function withKubectl<T>(
         const file = join(stack.folder, "kubeconfig");
         const saved = readIfPresent(file);
         if (saved === "" && usesBuiltInBackend(stack)) {
-            throw new Error(`no cluster of stack ${stack.name} was started from this folder; run npm start`);
+            throw new Error(`stack ${stack.name} has not been deployed from this folder; run npm start`);
         }
         const { platform, kubernetesVersion } = readSummary(stack, "");
         const mayHaveBastion = platform === "aws" || existsSync(join(stack.folder, "proxy-command"));

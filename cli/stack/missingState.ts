@@ -48,5 +48,5 @@ export function refuseMissingState(stack: Stack): void {
 function withoutBackup(stack: Stack): string {
     return readSummary(stack, "").platform === "hosts"
         ? "If the state is lost for good, or the stack has no cluster: run npm run pulumi -- stack init, then npm run pulumi -- config set --secret hostsKey < FILE, and likewise for your other secrets. If the cluster is still running, import it afterwards with npm run adopt (docs/tasks/adopt.md)"
-        : "Only if this stack has no cluster: run npm run pulumi -- stack init, then set the encrypted values again";
+        : "If this stack really has no cluster, run npm run pulumi -- stack init, then set the encrypted values again";
 }

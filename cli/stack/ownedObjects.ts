@@ -32,7 +32,7 @@ export function pathOf(manifest: Manifest): string {
     return apiPath(manifest, `${manifest.kind.toLowerCase()}${manifest.kind.endsWith("s") ? "es" : "s"}`);
 }
 
-/** A manifest that only identifies an object, for those that a script or kubeadm renders. */
+/** A stub manifest that only identifies an object. Used when a script or kubeadm generates the real manifest. */
 export function stubOf(kind: string, name: string, namespace = "kube-system"): Manifest {
     const isWorkload = kind === "DaemonSet" || kind === "Deployment";
     return {
@@ -42,7 +42,10 @@ export function stubOf(kind: string, name: string, namespace = "kube-system"): M
     };
 }
 
-/** The objects of kubeadm's phases upload-config, bootstrap-token and addon, which `step` runs. */
+/**
+ * The objects created by the kubeadm phases upload-config, bootstrap-token and addon. `step` names the Pulumi Command
+ * that runs those phases.
+ */
 export function kubeadmObjects(step: string, hasKubeProxy: boolean): OwnedObject[] {
     const configMap = (name: string, key: string, namespace?: string): Manifest => ({
         ...stubOf("ConfigMap", name, namespace),

@@ -20,7 +20,7 @@ export function parseCluster(outputs: ClusterOutputs, component?: string): Clust
     }
     if (!access && component !== undefined) {
         throw new Error(
-            `KubeadmCluster ${component} was last updated by a release without the "access" output; run pulumi up once, without --target, to add it`,
+            `KubeadmCluster ${component} was last updated by an older pulumi-kubeadm that did not save the "access" output; run pulumi up once, without --target, to add it`,
         );
     }
     return {

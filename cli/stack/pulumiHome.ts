@@ -23,9 +23,7 @@ export function isOnPath(program: string): boolean {
     return (variable("PATH") ?? "").split(delimiter).some((folder) => existsSync(join(folder, program)));
 }
 
-/**
- * Puts the newest Pulumi CLI of the cache on PATH, if there is one. Installs nothing. Returns whether `pulumi` can run.
- */
+/** Puts the newest cached Pulumi CLI, if any, on PATH. Installs nothing. Returns whether `pulumi` can run. */
 export function useInstalledPulumi(): boolean {
     const [downloads, builds] = [join(cacheFolder(), "online"), join(cacheFolder(), "offline", "toolchain")];
     const [newest] = [

@@ -10,7 +10,7 @@ export const machinesAtOnce = 24;
 
 /** How to run `ssh` for a machine. */
 export interface SshTarget {
-    /** The arguments for key, host keys, jump host and destination. */
+    /** The `ssh` arguments that select the private key, known_hosts file, jump host and destination. */
     readonly ssh: readonly string[];
     /**
      * The working directory of `ssh`. Key paths are relative to it, because ssh would misread `%` or spaces in a full
@@ -43,7 +43,7 @@ export function loginArguments(machine: ClusterMachine): string[] {
     return [...identityArguments(machine), "-o", "UserKnownHostsFile=known_hosts", ...proxy, machine.destination];
 }
 
-/** Offers either only the stack's key, or only the keys of the agent. */
+/** The `ssh` arguments that authenticate with either the stack's key file or the SSH agent, never both. */
 function identityArguments({ keyFile }: Login): string[] {
     if (keyFile === undefined) {
         requireAgent();

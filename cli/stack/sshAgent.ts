@@ -7,7 +7,7 @@ import { summarize } from "./summary";
 
 let hiddenSocket: string | undefined;
 
-/** How the stack file says to log in to the machines. `unknown` if a Pulumi ESC environment may decide it. */
+/** The SSH authentication method set in Pulumi.STACK.yaml; `unknown` if it might come from a Pulumi ESC environment. */
 export function configuredLogin({ file }: Pick<Stack, "file">): "agent" | "key" | "unknown" {
     const { platform, values } = summarize(readIfPresent(file), parseState(""));
     try {

@@ -22,7 +22,7 @@ function loginIn(command: string): Login {
     };
 }
 
-/** A machine's role: `given` for a node, otherwise derived from the name, as in "etcd-1". */
+/** Returns `given` if it is a valid role. Otherwise derives the role from the name: "etcd-1" has the role "etcd". */
 function roleOf(name: string, given: string | undefined): Role {
     if (name === "admin") {
         return "bastion";

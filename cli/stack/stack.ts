@@ -71,7 +71,7 @@ async function selectedStack(): Promise<string> {
     return stdout.trim();
 }
 
-/** Creates the stack's folder. In the user's own project, it also tells git to ignore the folder. */
+/** Creates `.state/STACK`. In a user's own Pulumi project, it also adds a .gitignore that ignores the whole folder. */
 export function makeStackFolder({ folder, isProgram }: Stack): void {
     makePrivateFolder(folder);
     if (!isProgram) {
@@ -91,7 +91,7 @@ export function requireProgram({ isProgram, project }: Stack, command: "up" | "d
     }
 }
 
-/** The names of the stacks that have a file in the project. */
+/** The names of the stacks that have a Pulumi.STACK.yaml in the project folder. */
 export function stackNames({ project }: Stack): string[] {
     return readdirSync(project).flatMap((file) => /^Pulumi\.(.+)\.yaml$/.exec(file)?.[1] ?? []);
 }

@@ -21,7 +21,7 @@ export interface StackSummary {
     readonly protectedResources: string;
     readonly encryptedKeys: string;
     readonly secretsProvider: string;
-    /** Present if the stack adopts a cluster, and no update with `adoption: manage` has completed. */
+    /** Present while the stack is adopting an existing cluster, until an update with `adoption: manage` completes. */
     readonly isAdopting?: true;
 }
 
@@ -83,7 +83,7 @@ function parseFile(text: string | undefined): StackFile | undefined {
     }
 }
 
-/** Whether a value is `{ secure: … }`, or contains one. */
+/** Whether a config value is or contains an encrypted Pulumi secret (`{ secure: … }`). */
 export function isEncrypted(value: unknown): boolean {
     if (typeof value !== "object" || value === null) {
         return false;

@@ -7,9 +7,9 @@ import { loginArguments, strictOptions } from "./ssh";
 
 /** How this computer reaches the API server. */
 export interface ApiRoute {
-    /** The URL of the tunnel; undefined if the server in the kubeconfig is reachable directly. */
+    /** The API server's URL through the SSH tunnel; undefined if the server in the kubeconfig is reachable directly. */
     readonly server: string | undefined;
-    /** Why the tunnel that is needed could not be opened. */
+    /** The error message, if an SSH tunnel was needed but could not be opened. */
     readonly problem?: string;
 }
 

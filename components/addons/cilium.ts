@@ -17,7 +17,7 @@ export interface CiliumArgs extends ReleaseContext {
     readonly dependsOn: readonly pulumi.Resource[];
 }
 
-/** The upstream Helm chart. It is not awaited, because it is installed before the nodes join. */
+/** Cilium's Helm chart. The installation does not wait for ready pods, because it runs before the nodes join. */
 export function ciliumRelease(config: ClusterConfig, endpoint: string): ChartRelease {
     return {
         ...builtIn,

@@ -16,8 +16,8 @@ export interface PodNetwork {
     /** The resources that must exist before nodes join. */
     readonly beforeNodes: readonly pulumi.Resource[];
     /**
-     * Creates the network resources that nodes do not need in order to join. In an existing cluster, they wait for all
-     * nodes (`members`) to be updated. Returns all manifests of the pod network.
+     * Creates the parts of the pod network that nodes can join without. In an existing cluster, these parts are applied
+     * after all nodes (`members`) are updated. Returns all manifests of the pod network.
      */
     afterNodes(members: readonly pulumi.Resource[]): Addon[];
 }

@@ -17,11 +17,11 @@ const script = new Script(
 export interface DnsArgs {
     readonly admin: Machine;
     readonly adminKubeconfig: pulumi.Output<string>;
-    /** Whether the cluster is configured with a single node, which already runs all CoreDNS pods. */
+    /** Whether the cluster is configured with a single node. If so, the per-node CoreDNS DaemonSet is not needed. */
     readonly hasOneNode: boolean;
-    /** The steps after which this one runs again. */
+    /** settle-dns.sh runs again whenever the ID of one of these resources changes. */
     readonly follows: readonly pulumi.CustomResource[];
-    /** The settings of CoreDNS and kube-proxy. This step also runs again when they change. */
+    /** The settings of CoreDNS and kube-proxy. settle-dns.sh runs again when they change. */
     readonly settings: unknown;
 }
 

@@ -17,7 +17,7 @@ const role = "pulumi-kubeadm:traefik";
 const rbac = "rbac.authorization.k8s.io";
 const gatewayGroup = "gateway.networking.k8s.io";
 
-/** Traefik behind fixed node ports. ADR 35 says why it is a Deployment, and why it is not upstream's chart. */
+/** Traefik, exposed on fixed NodePorts. ADR 35 explains why it runs as a Deployment and does not use the Helm chart. */
 export function traefikRelease(args: TraefikArgs): ManifestRelease {
     // Flags for a cluster with another ingress controller. By default Traefik also serves Ingresses without a class,
     // which may belong to that controller.
@@ -103,7 +103,7 @@ const service = {
     metadata,
     spec: {
         type: "NodePort",
-        // Keeps the load balancer's source address, by which Traefik decides whether to trust a PROXY header.
+        // Preserve the load balancer's source IP. Traefik uses it to decide whether to trust a PROXY protocol header.
         externalTrafficPolicy: "Local",
         selector: labels,
         ports: [

@@ -12,7 +12,7 @@ export interface TraefikFlagArgs {
     readonly flags: Readonly<Record<string, string>>;
 }
 
-/** The pod listens on 80 and 443 itself, because the port of a Gateway's listener must be that of an entry point. */
+/** Traefik's container ports. It uses 80 and 443, because a Gateway listener's port must match an entry point's. */
 export const entryPoints = { web: ingressPorts.http, websecure: ingressPorts.https, traefik: 8080 } as const;
 /** How long a terminating pod waits for in-flight requests after `drainSeconds` have passed. */
 export const finishSeconds = 30;

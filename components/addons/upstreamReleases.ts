@@ -40,7 +40,7 @@ export const localPathRelease: ManifestRelease = {
     objects: [],
     defaultClass: { kind: "StorageClass", name: storageClass },
     overrides: [
-        // A hostPath volume would silently start empty on a replaced machine. A local one fails to mount.
+        // Use `local` volumes: on a replaced machine they fail to mount, whereas hostPath volumes silently start empty.
         set("StorageClass", storageClass, ["metadata", "annotations", "defaultVolumeType"], "local"),
         // The helper pods mount a hostPath volume, which requires the privileged Pod Security level.
         set(
@@ -54,7 +54,7 @@ export const localPathRelease: ManifestRelease = {
     ],
 };
 
-/** MetalLB in layer 2 mode. It announces nothing from kubeadm's control planes, unless `usesControlPlanes`. */
+/** MetalLB in layer 2 mode. Control plane nodes announce addresses only if `usesControlPlanes` is true. */
 export function metallbRelease(addresses: readonly string[], usesControlPlanes: boolean): ManifestRelease {
     const [apiVersion, metadata] = ["metallb.io/v1beta1", { name: "pulumi-kubeadm", namespace: "metallb-system" }];
     const speakerArgs = ["--port=9120", "--log-level=info", "--ignore-exclude-lb"];

@@ -35,23 +35,23 @@ export function adoptionProblems(
 ): string[] {
     const isManaged = hasClaims || (before !== undefined && before.adoption !== "observe");
     if (before?.adoption === undefined && wanted !== undefined && isManaged) {
-        return ["adoption: this stack has created its cluster, so there is nothing to adopt; remove the key"];
+        return ["adoption: this stack created the cluster, so there is nothing to adopt; remove this config key"];
     }
     if (wanted === "observe" && isManaged) {
         return [
-            "adoption: manage cannot become observe; set manage, or detach the cluster with npm stop -- --keep-cluster",
+            "adoption: cannot go back to observe; set it to manage, or detach the cluster with npm stop -- --keep-cluster",
         ];
     }
     if (before === undefined) {
         return wanted === "manage"
-            ? ["adoption: the cluster is not in this stack; select the stack that has it, or start with observe"]
+            ? ["adoption: the cluster is not in this stack; select the right stack, or use adoption: observe first"]
             : [];
     }
     if (before.adoption !== "observe") {
         return [];
     }
     if (wanted === undefined) {
-        return ["adoption: the key is missing, but the cluster is not managed yet; set observe or manage"];
+        return ["adoption: this config key is missing, but the adoption is unfinished; set it to observe or manage"];
     }
     const changes = [
         // Allow replacements once the switch to `adoption: manage` has begun, since a machine may fail during it.
@@ -75,8 +75,8 @@ export function adoptionEffects(before: ClusterFacts, after: ClusterFacts): Effe
     const converted = (["drain", "restart"] as const).flatMap((conversion) => {
         const among = (nodes: readonly string[]): string[] => nodes.filter((name) => conversions[name] === conversion);
         const drains = conversion === "drain";
-        const text = `${drains ? "the node is drained, then " : ""}containerd and the kubelet are replaced and restart`;
-        const onControlPlane = `${text}, as do its static pods, one node at a time; CoreDNS and kube-proxy are updated`;
+        const text = `${drains ? "the node is drained, then " : ""}containerd and kubelet are replaced and restarted`;
+        const onControlPlane = `${text}, static pods restart, one node at a time; CoreDNS and kube-proxy are updated`;
         return [
             ...effectOn(among(controlPlaneNodes), { text: onControlPlane, drains, api }, "adoption"),
             ...effectOn(among(workerNodes), { text, drains }, "adoption"),
@@ -89,7 +89,7 @@ export function adoptionEffects(before: ClusterFacts, after: ClusterFacts): Effe
     };
     return [
         ...converted,
-        ...effectOn(own, "a component restarts only if its settings differ from the configuration", "adoption"),
+        ...effectOn(own, "Kubernetes components restart only if their settings change", "adoption"),
         ...effectOn(knownNodes(before), claimed, "adoption"),
     ];
 }

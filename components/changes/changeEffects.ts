@@ -208,7 +208,7 @@ function auxiliaryEffects(before: ClusterFacts, after: ClusterFacts, { balancerK
 
 function kubeProxyEffect(before: string, after: string): string {
     if (after === "none") {
-        return "kube-proxy is removed, its rules stay until the machine reboots";
+        return "kube-proxy is removed, but its rules stay until the machine reboots";
     }
     return before === "none" ? "kube-proxy is installed" : restarts.kubeProxy.worker;
 }
@@ -331,7 +331,7 @@ function workerRenewalEffects(before: ClusterFacts, after: ClusterFacts): Effect
     const due = staying(before.workerNodes, after.workerNodes).filter(
         (name) => !setsServingCertificate(after.poolKubelets[poolOfName(name)] ?? {}),
     );
-    return effectOn(due, "its kubelet's serving certificate is renewed, nothing restarts", "certificates expire soon");
+    return effectOn(due, "the kubelet's serving certificate is renewed without a restart", "certificates expire soon");
 }
 
 function staying(before: readonly string[], after: readonly string[]): string[] {

@@ -14,14 +14,14 @@ export function ciliumRules(before: ClusterFacts, after: ClusterFacts): string[]
     return [
         ...(Math.abs(minors) > 1
             ? [
-                  `ciliumChart: ${from} cannot become ${to}, Cilium can change by only one minor version at a time; ` +
+                  `ciliumChart: ${from} cannot become ${to}, as Cilium can move only one minor version at a time; ` +
                       `use chart version ${running.major}.${running.minor + Math.sign(minors)} first`,
               ]
             : []),
         ...((was === "none") === (is === "none")
             ? []
             : [
-                  `kubeProxyMode: ${was} cannot become ${is}, switching between kube-proxy and Cilium would break connections to Services; ` +
+                  `kubeProxyMode: ${was} cannot become ${is}, because switching between kube-proxy and Cilium would break connections to Services; ` +
                       "restore the previous value, or create a second stack and move the workloads",
               ]),
     ];

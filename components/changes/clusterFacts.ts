@@ -58,15 +58,15 @@ export interface ClusterFacts
      */
     readonly serial?: number;
     readonly keys?: Fingerprints;
-    /** Absent if no rotation was ever started. */
+    /** The latest key rotation; absent if none was ever started. */
     readonly rotation?: CountedRotation;
     /** Absent if this stack created the cluster. */
     readonly adoption?: "observe" | "manage";
     /** The machines that were already part of the cluster when it was adopted. */
     readonly adopted?: readonly string[];
     /**
-     * Set with `adoption: observe`: the nodes whose kubelet and containerd `adoption: manage` will replace, and whether
-     * each needs a drain or only a restart.
+     * The nodes that get a new kubelet and containerd when `adoption` changes to `manage`, and whether each needs a
+     * drain or only a restart. Computed while `adoption` is `observe`.
      */
     readonly conversions?: Readonly<Record<string, "drain" | "restart">>;
     /** The entries of `confirmDeletion` that are used up; each entry allows only one deletion. */
@@ -94,7 +94,7 @@ export interface ClusterFacts
     readonly renewals: Readonly<Record<string, string>>;
     /** No worker's serving certificate was issued before this date. Absent without workers. */
     readonly workerCertificatesIssued?: string;
-    /** Which machine was given a join token for each node, and when. Saved when `pulumi up` completes. */
+    /** For each node, the machine that received its join token, and when. Saved when `pulumi up` completes. */
     readonly admissions?: Readonly<Record<string, Admission>>;
     /** Kubelet settings by pool name, for the pools that have their own. */
     readonly poolKubelets: Readonly<Record<string, Readonly<Record<string, unknown>>>>;

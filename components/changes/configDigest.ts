@@ -19,7 +19,7 @@ const ignored: readonly string[] = [
 /**
  * A hash of the configuration, used to detect changes. It is an HMAC because the configuration contains passwords.
  * Default values are left out, so that adding a config key in a new release does not change the hash.
- * `releases` add the content of the files that `charts` and `manifests` name.
+ * Pass `releases` to also hash the files listed in the config keys `charts` and `manifests`.
  */
 export function configDigest(
     config: ClusterConfig,

@@ -12,7 +12,7 @@ export interface Deletion {
     readonly description: string;
 }
 
-/** Nodes whose machine is removed or replaced, other than by a restore. */
+/** The nodes whose machine is removed or replaced, not counting replacements caused by an etcd restore. */
 export function leavingNodes(before: ClusterFacts, after: ClusterFacts): string[] {
     const [replaced, remaining] = [replacedNodes(before, after), knownNodes(after)];
     return isRestored(before, after)
@@ -54,7 +54,7 @@ export function splitConfirmations(
     return { used: listed.filter(isUsed), valid: listed.filter((name, index) => !isUsed(name, index)) };
 }
 
-/** Returns an error message for each deletion that is not confirmed. `key` is what requires the confirmation. */
+/** Returns an error message for each unconfirmed deletion. Each message starts with the config key `key`. */
 export function unconfirmed(
     deletions: readonly Deletion[],
     { used, valid }: ReturnType<typeof splitConfirmations>,

@@ -12,7 +12,7 @@ export class HiddenOutputs extends pulumi.ComponentResource {
     constructor(name: string, outputs: pulumi.Inputs) {
         // A component without inputs keeps its previous outputs when an update fails.
         super(hiddenOutputsType, name);
-        // Pulumi does not report that it skipped a component, so detect that from the missing output of a child.
+        // Pulumi does not report skipped components. If this one is skipped, its child `marker` has no output.
         const marker = new random.RandomId(`${name}-marker`, { byteLength: 1 }, { parent: this });
         this.exists = resolveOutputs(marker.hex).then((hex) => pulumi.runtime.isDryRun() || typeof hex === "string");
         this.registerOutputs(outputs);

@@ -34,7 +34,10 @@ export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved:
     };
 }
 
-/** Reasons to refuse `pki` and `keyAlgorithm`. They must match the newest generation of keys, if it already exists. */
+/**
+ * Reports `pki` and `keyAlgorithm` values that differ from those that the newest keys were created with. If those keys
+ * do not exist yet, it validates `pki` instead.
+ */
 export function keySourceRules(config: KeyConfig, saved: SavedKeys, { record }: KeyPlan, now: Date): string[] {
     const { version } = record?.to ?? neverRotated;
     const source = saved.sources.get(version);
@@ -44,11 +47,11 @@ export function keySourceRules(config: KeyConfig, saved: SavedKeys, { record }: 
     const { pki = {}, keyAlgorithm = source.algorithm } = config;
     const kept = new Map<string, unknown>(Object.entries(source.given));
     const advice =
-        'remove it, or change it in the update that starts a rotation (docs/tasks/keys.md, "Rotate all keys")';
+        'remove the setting, or change it when you start a key rotation (docs/tasks/keys.md, "Rotate all keys")';
     return [
         ...Object.entries(pki)
             .filter(([field, value]) => !isDeepStrictEqual(value, kept.get(field)))
-            .map(([field]) => `pki: ${field} differs from the one that the cluster has; ${advice}`),
+            .map(([field]) => `pki: ${field} differs from the value that the cluster uses; ${advice}`),
         ...(keyAlgorithm === source.algorithm
             ? []
             : [`keyAlgorithm: ${source.algorithm} cannot become ${keyAlgorithm}; ${advice}`]),

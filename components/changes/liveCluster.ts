@@ -17,7 +17,7 @@ export interface LiveCluster extends Storage {
     readonly api: (typeof verdicts)[number];
     /** The data of the ConfigMap `pulumi-kubeadm-state`, which says which Pulumi state last changed the cluster. */
     readonly record: Readonly<Record<string, string>> | undefined;
-    /** The responses to `paths`, in the same order; absent if there are none. */
+    /** The response body for each of `LiveClusterArgs.paths`, in the same order; absent if there are none. */
     readonly bodies?: readonly (string | undefined)[];
 }
 

@@ -7,7 +7,7 @@ import type { SavedState } from "./savedState";
 const readUsers = new Script("components/cluster/read-key-users.sh", "kubectl-once.sh");
 const mostNames = 30;
 
-/** Warnings about clients that the next phase of a rotation may break, and that the program does not manage. */
+/** Warns about API clients outside this program's control that the next phase of a key rotation may break. */
 export async function rotationWarnings(
     { phase }: Rotation,
     { admin: [admin], kubeconfig }: SavedState,
@@ -15,7 +15,7 @@ export async function rotationWarnings(
 ): Promise<string[]> {
     if (phase === "trust") {
         return [
-            "rotation: Pulumi's Kubernetes provider replaces all its resources when the CA in its kubeconfig changes; first set clusterIdentifier on every provider of this cluster (docs/tasks/keys.md)",
+            "rotation: Pulumi's Kubernetes provider replaces all its resources when the CA in its kubeconfig changes; first set clusterIdentifier on every provider that connects to this cluster (docs/tasks/keys.md)",
         ];
     }
     const values = { NODE: "the cluster", KUBECONFIG_TEXT: kubeconfig };

@@ -24,8 +24,8 @@ export function ownershipProblems(state: State, { api, record }: Pick<LiveCluste
     const { "stack-id": stackId = "none", format = "0", serial = "0", digest } = record;
     if (Number(format) > stateFormat) {
         return [
-            `state: the cluster was updated with state format ${format}, and this release has format ${stateFormat}; ` +
-                "use the newer release and its state",
+            `state: the cluster was updated with state format ${format}, but this release supports up to ${stateFormat}; ` +
+                "use the newer pulumi-kubeadm release, with the Pulumi state that it wrote",
         ];
     }
     if (Number(serial) > state.serial) {
@@ -38,7 +38,7 @@ export function ownershipProblems(state: State, { api, record }: Pick<LiveCluste
     }
     if (Number(serial) === state.serial && digest !== state.digest) {
         return [
-            `state: another copy of this Pulumi state has applied a different update with serial ${serial}; ${advice}`,
+            `state: the cluster was updated from another copy of this Pulumi state, also at serial ${serial}; ${advice}`,
         ];
     }
     const others = Object.keys(state.keys).filter((name) => name in record && record[name] !== state.keys[name]);

@@ -6,8 +6,8 @@ import { dataLoss, type MachineKind } from "./dataLoss";
 export type Removed = Readonly<Record<MachineKind | "instances", readonly string[]>>;
 
 /**
- * Describes the removal of these machines for the preview. It names no config key as the cause, since several keys can
- * remove a node.
+ * Describes the removal of machines for the preview. The text does not name a config key as the cause, since several
+ * keys can remove a node.
  */
 export function removalEffects(removed: Removed, { clears }: Pick<PlatformTraits, "clears">): Effect[] {
     const fate = clears ? "released" : "deleted";

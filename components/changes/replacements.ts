@@ -176,8 +176,8 @@ function adminRules(before: Cluster, after: Cluster): string[] {
     return machine === undefined || leaving.length === 0
         ? []
         : [
-              `${machine} cannot be replaced, or change its SSH login, in an update that removes nodes (${leaving.join(", ")}), ` +
-                  "because the removal runs on that machine; change that machine first, and the nodes in a second update",
+              `${machine} cannot be replaced or get a new SSH login in an update that removes nodes (${leaving.join(", ")}), ` +
+                  "because it runs kubectl to remove them; change the machine first, then the nodes in a second update",
           ];
 }
 

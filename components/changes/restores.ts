@@ -5,7 +5,7 @@ import { dataLoss } from "./dataLoss";
 
 /** What the stack remembers about restores from etcd snapshots, which the `restoreFrom` key requests. */
 export interface Restore {
-    /** The value of the config key `restoreFrom` when these outputs were saved; empty if unset. */
+    /** The value of the config key `restoreFrom` when the stack outputs were saved; empty if unset. */
     readonly from: string;
     /** The number of restores so far. */
     readonly count: number;

@@ -63,7 +63,7 @@ const groupsOfUpgrade = ["*", "", "apps", "policy", "rbac.authorization.k8s.io",
 const resourcesOfUpgrade =
     /^(\*|pods|nodes|configmaps|service|daemonsets|deployments|replicasets|(cluster)?role|leases)/;
 
-/** Finds the risks of a cluster that runs Kubernetes `version`. */
+/** Finds problems that could disrupt the cluster or its next upgrade. `version` is the running Kubernetes version. */
 export async function findRisks(read: ReadApi, version: string): Promise<Risk[]> {
     const [validating, mutating, budgets, services, metrics = ""] = await read([
         "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
@@ -93,7 +93,10 @@ function itemsOf<T extends { readonly metadata: Metadata }>(body: string | undef
     return items.filter(({ metadata }) => metadata.annotations?.[ignoreAnnotation] !== "true");
 }
 
-/** Each fail-closed webhook that calls a Service: the path of its endpoints, and the risk if there are none. */
+/**
+ * Finds the webhooks that have `failurePolicy: Fail` and call a Service. For each, returns the API path of the
+ * Service's EndpointSlices, and the risk to report if no endpoint is ready.
+ */
 function failClosed(type: string, body: string | undefined): { path: string; risk: Risk }[] {
     return itemsOf<WebhookConfiguration>(body).flatMap(({ metadata, webhooks = [] }) =>
         webhooks.flatMap(({ name, failurePolicy, clientConfig: { service }, rules = [] }) => {
@@ -110,7 +113,7 @@ function failClosed(type: string, body: string | undefined): { path: string; ris
                 path: `/apis/discovery.k8s.io/v1/namespaces/${encodeURIComponent(service.namespace)}/endpointslices?${query.toString()}`,
                 risk: {
                     what: `the webhook ${name} rejects all requests that it matches, because its Service ${service.namespace}/${service.name} has no ready endpoint`,
-                    advice: `start its pods, or if it was uninstalled: npm run kubectl -- delete ${type}webhookconfiguration ${metadata.name}`,
+                    advice: `start the webhook's pods; if the webhook was uninstalled, run npm run kubectl -- delete ${type}webhookconfiguration ${metadata.name}`,
                     isFailing: true,
                     ...(isInTheWay ? { stops: "all" as const } : {}),
                 },
@@ -135,9 +138,10 @@ function budgetRisk({ metadata: { namespace = "", name, ownerReferences }, spec,
     return [
         {
             what: `the PodDisruptionBudget ${namespace}/${name} allows no disruption (${status.currentHealthy} pods are healthy, ${status.desiredHealthy} required), so it blocks drains`,
-            advice: `add a replica or relax the budget; if an operator moves its pods off cordoned nodes: npm run kubectl -- annotate poddisruptionbudget --namespace ${namespace} ${argument} ${ignoreAnnotation}=true`,
+            advice: `add a replica or relax the budget; if an operator moves these pods off cordoned nodes, skip this check with npm run kubectl -- annotate poddisruptionbudget --namespace ${namespace} ${argument} ${ignoreAnnotation}=true`,
             isFailing: false,
-            // Database operators create such budgets on purpose, and switch over when the node is cordoned.
+            // A budget with an owner does not stop the upgrade: database operators block evictions on purpose, and move
+            // the primary themselves when its node is cordoned.
             ...(ownerReferences === undefined ? { stops: "minor" as const } : {}),
         },
     ];
@@ -148,7 +152,7 @@ function apiServiceRisk({ metadata: { name }, status: { conditions = [] } }: Api
         .filter(({ status }) => status === "False")
         .map(({ message = "" }) => ({
             what: `the APIService ${name} is unavailable, so namespaces cannot be deleted: ${message}`,
-            advice: `start its pods, or if it was uninstalled: npm run kubectl -- delete apiservice ${name}`,
+            advice: `start the API's pods; if it was uninstalled, run npm run kubectl -- delete apiservice ${name}`,
             isFailing: true,
         }));
 }
@@ -167,6 +171,6 @@ function removedApis(metrics: string, version: string): Risk[] {
             ? `a client uses ${api}, which Kubernetes ${removed} removes`
             : [];
     });
-    const advice = "migrate it before the upgrade; the audit log marks its requests with k8s.io/removed-release";
+    const advice = "update the client before upgrading; the audit log marks its requests with k8s.io/removed-release";
     return [...new Set(texts)].map((what) => ({ what, advice, isFailing: false }));
 }

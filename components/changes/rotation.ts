@@ -28,13 +28,13 @@ export function rotationRules(
         return newKeyRules(before?.rotation, after, keys);
     }
     if (before === undefined) {
-        return ["rotation: the cluster has not been created yet; remove the key"];
+        return ["rotation: the cluster has not been created yet; remove rotation from the configuration"];
     }
     const isComplete = saved?.to.count === before.rotation?.count;
     const allowed = allowedPhases(saved, isComplete);
     if (!allowed.some((each) => positionOf(each) === positionOf(wanted))) {
         return [
-            `rotation: ${asConfig(wanted)} cannot follow ${asConfig(current)}${isComplete ? "" : ", whose update did not complete"}; ` +
+            `rotation: ${asConfig(wanted)} cannot follow ${asConfig(current)}${isComplete ? "" : ", which was not fully applied"}; ` +
                 `use ${[current, ...allowed].map(asConfig).join(" or ")}`,
         ];
     }
@@ -53,9 +53,7 @@ export function rotationRules(
  */
 function newKeyRules(from: Rotation | undefined, after: ClusterFacts, newKey: number): string[] {
     return from?.phase === "sign" && after.rotation?.phase === "finish" && keyVersionOf(after) < newKey
-        ? [
-              `rotation: the finish phase must re-encrypt Secrets with a new key; set encryptionKeyVersion to ${newKey}`,
-          ]
+        ? [`rotation: the finish phase must re-encrypt Secrets with a new key; set encryptionKeyVersion to ${newKey}`]
         : [];
 }
 
@@ -94,7 +92,7 @@ export function rotationEffects(before: ClusterFacts, after: ClusterFacts): Effe
             : "the new keys are deleted",
     };
     const api = controlPlaneNodes.length === 1 || etcdNodes.length === 1 ? "outage" : "pause";
-    const restart = { text: "its static pods and its kubelet restart, one node at a time", api } as const;
+    const restart = { text: "the static pods and the kubelet restart, one node at a time", api } as const;
     return [
         ...effectOn(etcdNodes, "etcd restarts, one member at a time", "rotation"),
         ...effectOn(controlPlaneNodes, restart, "rotation"),

@@ -41,11 +41,11 @@ export interface Approval {
     readonly serial: number;
     /** Fingerprints of the cryptographic keys that must not change. */
     readonly keys: Fingerprints;
-    /** The entries of `confirmDeletion` that count as used once the update completes. */
+    /** The `confirmDeletion` entries to record as used, so that they cannot confirm a later deletion. */
     readonly confirmed: readonly string[];
 }
 
-/** The initial values for a new cluster, which needs no safety checks. */
+/** The `Approval` for the first `pulumi up`: a new cluster needs no safety checks. */
 export const firstApproval: Approval = { serial: 1, keys: {}, confirmed: [] };
 
 /**
@@ -62,8 +62,8 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
     const lost = Object.keys(keys).filter((name) => state.keys[name] !== keys[name]);
     throwAll("this change", lost.length === 0 ? [] : [lostKeysProblem(lost)]);
 
-    // Treat turning `deletionProtection` on as a change, so that older copies of the Pulumi state become invalid.
-    // Turning it off is not treated as one, because that must work even if the cluster is unreachable.
+    // Turning `deletionProtection` on counts as a change, so that older, unprotected copies of the Pulumi state are
+    // rejected as outdated. Turning it off does not count, because that must work even if the cluster is unreachable.
     const isChanged =
         configDigest(config, after, state.encryptionSeed, update.releases) !== state.digest ||
         (config.deletionProtection && before.deletionProtection !== true);
@@ -146,7 +146,7 @@ export function liveDeletions(
     if (isRestored(before, after)) {
         const name = after.clusterName;
         const runs = live.api === "live" ? "is running" : "cannot be reached but may be running";
-        const description = `the cluster ${name} ${runs}, and the restore discards its data unless you back it up first`;
+        const description = `the cluster ${name} ${runs}, and the restore discards its data; take a backup first`;
         return live.api === "down" || state.isRestoring ? [] : [{ name, description }];
     }
     return leavingNodes(before, after).flatMap((name) => {

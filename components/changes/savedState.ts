@@ -39,8 +39,8 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     const { clusterName, controlPlaneEndpoint, controlPlaneNodes, restore } = facts;
     const { byName, output, text } = reader(resources, clusterName);
     const { sources, fingerprints, record } = savedKeys(resources, clusterName);
-    // Use the resource of the last completed rotation phase. If an interrupted update has already deleted it, use the
-    // resource of that update's phase.
+    // Some resource names change during a key rotation. Try the name from the last completed phase first. If an
+    // interrupted update has deleted that resource, use the name from the interrupted phase.
     const existing = (name: string, versionOf: typeof signingVersion): string =>
         [facts.rotation, record?.to]
             .map((rotation) => versioned(name, versionOf(rotation ?? neverRotated)))
@@ -103,7 +103,10 @@ export function hasClaims(resources: Resources, prefix: string): boolean {
     );
 }
 
-/** Whether the step `init` has run, which in an adopted cluster annotates the Nodes. */
+/**
+ * Whether the Pulumi state records that `kubeadm init` has run or, in an adopted cluster, that the existing Nodes were
+ * annotated.
+ */
 export function isInitialized(resources: Resources, clusterName: string): boolean {
     return reader(resources, clusterName).byName.has(`${clusterName}-init`);
 }

@@ -14,8 +14,8 @@ import { isRestored, namesOf, restoreRules } from "./restores";
 /**
  * Reasons to refuse the configured change, each with a safe alternative; empty if the change is allowed.
  *
- * @param before - the stack output `facts`; undefined if no update has completed
- * @param after - the facts of the configured cluster
+ * @param before - describes the deployed cluster (stack output `facts`); undefined if no update has completed
+ * @param after - describes the cluster as it is now configured
  * @param parallelism - Pulumi's limit on parallel operations
  */
 export function validateUpdate(before: unknown, after: ClusterFacts, parallelism = Infinity): string[] {
@@ -184,7 +184,7 @@ export function versionChangeProblems(from: string, to: string): string[] {
 
 function downgrade(before: string, after: string): string | undefined {
     return compareVersions(before, after) > 0
-        ? `Kubernetes has no downgrade; set ${before} or a later version, or set restoreFrom to a snapshot taken with the older version`
+        ? `Kubernetes cannot be downgraded; set ${before} or a later version, or set restoreFrom to a snapshot taken with the older version`
         : undefined;
 }
 

@@ -20,11 +20,11 @@ const readAdopted = new Script("components/cluster/read-adopted.sh");
 /** Stays below sshd's default limit of ten concurrent login attempts (MaxStartups), which matters on a bastion. */
 const loginsAtOnce = 8;
 
-/** The lines of read-adopted.sh, by their first word. */
+/** The output of read-adopted.sh, parsed from its "name value" lines. */
 export type Report = Readonly<Record<string, string | undefined>>;
 
 export interface Verified extends Required<Pick<ClusterFacts, "conversions">> {
-    /** The revision number that an earlier Pulumi state stored in the cluster, or 0. */
+    /** The revision number recorded in the cluster by the stack that managed it before, or 0 if there is none. */
     readonly serial: number;
 }
 
@@ -38,7 +38,7 @@ export async function verifyAdoption(
     const missing = (["ca", "frontProxyCa", "etcdCa", "serviceAccountKey"] as const).filter((field) => !(field in pki));
     throwAll(
         "this change",
-        missing.map((field) => `adoption: pki.${field} is missing; npm run adopt reads it from the cluster`),
+        missing.map((field) => `adoption: pki.${field} is missing; run npm run adopt to read it from the cluster`),
     );
     const machines = await pLimit(loginsAtOnce).map(facts.adopted ?? [], async (name) => {
         const connection = configuredConnection(config, name);
@@ -50,7 +50,7 @@ export async function verifyAdoption(
         }
         const problem = `the machine or its Node cannot be read: ${output.split("\nFAILED")[0]?.trim().split("\n").at(-1) ?? ""}`;
         if (pulumi.runtime.isDryRun()) {
-            await advise(`adoption: ${name}: ${problem}; pulumi up checks again`, opts.parent);
+            await advise(`adoption: ${name}: ${problem}; pulumi up will retry this check`, opts.parent);
         }
         return { name, report, problems: pulumi.runtime.isDryRun() ? [] : [problem] };
     });
@@ -79,7 +79,7 @@ export function machineProblems(name: string, report: Report, facts: ClusterFact
             ...unless(report["node"] === undefined, "the machine is a node; use a machine outside the cluster"),
             ...unless(
                 isOurs,
-                `no HAProxy was set up here for pki.ca; if you run your own load balancer, name this machine ${admin}`,
+                `no HAProxy here trusts pki.ca; if you run your own load balancer, name this machine ${admin}`,
             ),
         ];
     }
@@ -114,7 +114,7 @@ function controlPlaneProblems(report: Report, facts: ClusterFacts, pki: GivenPki
         ),
         ...unless(
             (report["encryption"] ?? fingerprint("")) === fingerprint(keys),
-            "its Secret encryption keys do not match pki.encryptionKeys",
+            "the machine's Secret encryption keys do not match pki.encryptionKeys",
         ),
         ...differs("encryptionKeyVersion", String(encryptionKeys.length), String(keyVersionOf(facts))),
         ...differs(

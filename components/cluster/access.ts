@@ -41,8 +41,8 @@ export interface AccessArgs {
     readonly kubeconfig: pulumi.Output<string>;
     readonly prefix: string;
     /**
-     * Whether the update ran all its steps; false if `--target` or `--exclude` skipped some. Resolves after the last
-     * step.
+     * Whether `pulumi up` covered all of the cluster's resources; false if `--target` or `--exclude` skipped some.
+     * Resolves after the last resource is updated.
      */
     readonly isWhole: pulumi.Output<boolean>;
     /** The stack output `access` as the previous `pulumi up` left it. */

@@ -10,7 +10,7 @@ import type { PhaseArgs } from "./clusterArgs";
 const snapshot = new Script("components/cluster/first-snapshot.sh", "download.sh", "etcd-tools.sh", "backup.sh");
 const adoptNodes = new Script("components/cluster/adopt-nodes.sh", "kubectl.sh");
 
-/** Takes an etcd snapshot on each control plane of a cluster with `adoption: observe`. */
+/** Takes an etcd snapshot on each control plane in the first stage of adopting a cluster (`adoption: observe`). */
 export function firstSnapshots({ machines, context, parent }: PhaseArgs): RemoteScript[] {
     const shared = { ...downloadValues(context), ...backupValues({ ...context.etcdSnapshots, every: "never" }) };
     return machines
@@ -32,7 +32,7 @@ export function firstSnapshots({ machines, context, parent }: PhaseArgs): Remote
         );
 }
 
-/** The init step of an adopted cluster. It annotates the existing Nodes instead of running `kubeadm init`. */
+/** Annotates the existing Nodes of an adopted cluster. This resource takes the place of `kubeadm init`. */
 export function adoptionRecord({ name, machines, knownNodes, context, parent }: PhaseArgs): RemoteScript {
     const { admin, origin, adminKubeconfig } = context;
     const nodes = machines.filter((machine) => knownNodes.includes(machine.name));

@@ -18,11 +18,11 @@ import { namedKubeconfigs } from "./namedKubeconfigs";
 export class Cluster extends pulumi.ComponentResource {
     /** The admin kubeconfig for the user's computer. Secret. */
     readonly kubeconfig: pulumi.Output<string>;
-    /** The entries of the key `kubeconfigs`; undefined if there are none. Secret. */
+    /** A kubeconfig for each entry of the `kubeconfigs` setting, by name; undefined if there are none. Secret. */
     readonly kubeconfigs: pulumi.Output<Record<string, string>> | undefined;
     /** The `host:port` at which the nodes reach the API. */
     readonly controlPlaneEndpoint: pulumi.Output<string>;
-    /** The certificate of the cluster's CA, as PEM; two during a rotation. */
+    /** The cluster's CA certificate, as PEM. During a key rotation it holds both the old and the new certificate. */
     readonly caCertificate: pulumi.Output<string>;
     readonly caCertHash: pulumi.Output<string>;
     readonly nodes: pulumi.Output<NodeFacts[]>;

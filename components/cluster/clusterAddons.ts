@@ -17,7 +17,7 @@ export interface ClusterAddons {
     afterNodes(nodes: JoinedNodes): void;
 }
 
-/** Declares the cluster's addons. `clusterSteps` are the steps after which kubectl can reach the API. */
+/** Declares the cluster's addons. `clusterSteps` are the resources to wait for before using kubectl. */
 export function clusterAddons(args: PhaseArgs, clusterSteps: readonly pulumi.Resource[]): ClusterAddons {
     const { name, parent, config, platform, context, exists, prefix = "" } = args;
     const endpoint = platform.endpoint.forNodes;

@@ -19,7 +19,7 @@ export interface ClusterArgs extends RestoreSource {
     readonly knownNodes: readonly string[];
     /** The date on which each node's certificates were last found to need renewal, by node name. */
     readonly renewals: Readonly<Record<string, string>>;
-    /** A new date renews the serving certificates of all workers. */
+    /** Changing this date renews the kubelet serving certificates of all workers. */
     readonly workerCertificatesIssued?: string | undefined;
     /** Which machine ran each node after the last completed `pulumi up`, by node name. */
     readonly admissions: Readonly<Record<string, Admission>>;
@@ -27,11 +27,11 @@ export interface ClusterArgs extends RestoreSource {
     readonly keyVersion?: number;
     /** Fingerprints of the running cluster's CA keys, service account key and encryption seed. @default none */
     readonly keys?: Fingerprints;
-    /** @default one generated set of keys */
+    /** The sets of cryptographic keys to use, and the progress of their rotation. @default one generated set of keys */
     readonly keyPlan?: KeyPlan;
-    /** Whether this stack did not create the cluster. @default false */
+    /** Whether this stack took over an existing cluster instead of creating one. @default false */
     readonly isAdopted?: boolean;
-    /** Whether the last completed `pulumi up` ran with `adoption: observe`. @default false */
+    /** Whether the last completed `pulumi up` left the nodes unmanaged (`adoption: observe`). @default false */
     readonly wasObserved?: boolean;
     /** The start time of this `pulumi up`, in ISO 8601. */
     readonly now: string;
@@ -45,7 +45,7 @@ export interface ClusterArgs extends RestoreSource {
 
 /** The arguments shared by the phases that build a cluster. */
 export interface PhaseArgs extends ClusterArgs {
-    /** Name of the Cluster component, which is `parent`. */
+    /** The Pulumi resource name of `parent`, the Cluster component. */
     readonly name: string;
     readonly parent: pulumi.Resource;
     readonly context: NodeContext;

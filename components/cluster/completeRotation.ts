@@ -8,7 +8,7 @@ import { ownerKey } from "../addons/releases/release";
 import { releaseStep } from "../addons/releases/releaseAddon";
 import type { PhaseArgs } from "./clusterArgs";
 
-/** Declares the step that updates Kubernetes objects for a key rotation phase, once all nodes (`members`) are done. */
+/** Ends a key rotation phase by updating the affected Kubernetes objects, after all nodes (`members`) are updated. */
 export function completeRotation(args: PhaseArgs, members: readonly pulumi.Resource[]): pulumi.CustomResource[] {
     const { name, parent, config, context, now, snapshot } = args;
     const { rotation } = context.pki;
@@ -43,12 +43,12 @@ async function waitUntilPublished(client: AdminClient, bundle: string): Promise<
             return;
         }
         if (isLast) {
-            throw new Error("no controller manager has published the CAs in kube-root-ca.crt; see npm run status");
+            throw new Error("kube-controller-manager has not updated kube-root-ca.crt; run npm run status");
         }
     }
 }
 
-/** Clients built with client-go 1.35 or older read the CA only when they start. */
+/** Restarts the built-in addons, because programs built with client-go 1.35 or older read the CA only at startup. */
 async function restartAddons(client: AdminClient, addons: readonly string[], now: string): Promise<void> {
     const all = await new ClusterApi(client).list(
         "daemonsets,deployments",
@@ -72,12 +72,12 @@ async function restartAddons(client: AdminClient, addons: readonly string[], now
         client.progress(`restarting ${own.name}`);
         await client.kubectl(["patch", ...object, ...patch]);
         await client.kubectl(["rollout", "status", ...object, "--timeout", "600s"]).catch(() => {
-            client.warn(`${own.name} is still restarting; wait for it before the next update`);
+            client.warn(`${own.name} is still restarting; let its rollout finish before the next update`);
         });
     }
 }
 
-/** Whether kubeadm or this program installed a workload, other than from the user's `charts` and `manifests`. */
+/** Whether a workload belongs to kubeadm or to a built-in addon. False for the user's `charts` and `manifests`. */
 export function isBuiltIn({ metadata }: KubernetesObject, addons: readonly string[]): boolean {
     const release = metadata.annotations?.[ownerKey] ?? metadata.annotations?.["meta.helm.sh/release-name"];
     return release === undefined

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Records the desired size of each pool in a ConfigMap, which is checked before a node is removed.
-# Each entry of POOLS is "name count maxUnavailable". PLACES are the default names of all configured nodes. NETWORKING
-# holds the immutable network fields of kubeadm's ClusterConfiguration. NAMES maps each custom node name to its default
-# name, as in "db-a=worker-1".
+# Records the desired size of each node pool in a ConfigMap, which is checked before a node is removed.
+# POOLS: one "name count maxUnavailable" entry per pool.
+# PLACES: the default names of all configured nodes, such as worker-1.
+# NETWORKING: the immutable network fields of kubeadm's ClusterConfiguration.
+# NAMES: each custom node name with its default name, such as "db-a=worker-1".
 : "${POOLS[@]:?}" "${PLACES[@]:?}" "${NETWORKING[@]-}" "${NAMES[@]-}"
 
 main() {

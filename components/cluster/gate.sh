@@ -25,7 +25,7 @@ refuse_downgrade() {
   newest=$(sed --quiet --regexp-extended 's/^.* runs ([0-9.]+(-rc\.[0-9]+)?), newer than .*/\1/p' <<<"$LAST_SEEN" | newest_version)
   [[ -n $newest ]] ||
     fail "could not read the running versions: $LAST_SEEN" "the API server does not answer" "see the API server's log"
-  fail "$LAST_SEEN" "an upgrade to $newest has begun, and Kubernetes has no downgrade" \
+  fail "$LAST_SEEN" "an upgrade to $newest has begun, and Kubernetes cannot be downgraded" \
     "set kubernetesVersion to $newest, and run \`pulumi up\` again to finish the upgrade"
 }
 
@@ -55,7 +55,7 @@ list_newer_versions() {
   return "$seen"
 }
 
-# Prints the newest of the versions on stdin. With "~", sort puts a release candidate before its release.
+# Prints the newest version on stdin. Replaces "-" with "~" while sorting, so that 1.37.0-rc.1 comes before 1.37.0.
 newest_version() {
   tr - '~' | sort --version-sort | tail -n 1 | tr '~' -
 }

@@ -19,7 +19,7 @@ const workersAtOnce = 32;
 
 /** A cluster after `kubeadm init`. */
 export interface Initialized {
-    /** The nodes, prepared but with no join steps declared yet. */
+    /** The control plane nodes. The resources that join them to the cluster are declared later. */
     readonly controlPlanes: readonly Node[];
     readonly pools: readonly WorkerPool[];
     /** External etcd; undefined with stacked etcd. */
@@ -86,7 +86,7 @@ function workerPools(args: PhaseArgs): WorkerPool[] {
         });
 }
 
-/** When a machine was allowed to join. */
+/** Returns the record of when this machine was allowed to join the cluster. A new machine gets the current time. */
 export function admissionOfMachine(
     machine: Machine,
     { admissions, now, keyVersion }: ClusterArgs,

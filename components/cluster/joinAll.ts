@@ -6,19 +6,19 @@ import type { PhaseArgs } from "./clusterArgs";
 import type { Initialized } from "./initialize";
 import { logJoinProgress } from "./joinProgress";
 
-/** The resources that joins and rolling updates wait for. */
+/** The resources to wait for before a node joins or is updated. */
 export interface JoinOrder extends Omit<JoinArgs, "settlesAfter"> {
-    /** The steps after which kubectl can reach the API. `dependsOn` already depends on them. */
+    /** The resources to wait for before using kubectl. The resources in `dependsOn` already wait for them. */
     readonly clusterSteps: readonly pulumi.Resource[];
-    /** The pre-upgrade checks. Nodes are disrupted only after these and the updates of external etcd. */
+    /** The pre-upgrade checks. No node is disrupted until they have passed and external etcd has been updated. */
     readonly gate: pulumi.Resource;
     readonly runningEtcd: readonly pulumi.Resource[];
 }
 
 export interface JoinedNodes {
-    /** The steps after which all nodes are Ready. */
+    /** Depend on these resources to wait until all nodes are Ready. */
     readonly members: readonly pulumi.CustomResource[];
-    /** The steps that are replaced when a control plane joins or a worker pool changes. */
+    /** The resources that Pulumi replaces when a control plane joins or a worker pool changes. */
     readonly changes: readonly pulumi.CustomResource[];
 }
 
@@ -39,7 +39,7 @@ export function joinAll(
         return node.join({ removalMarker, dependsOn: [...clusterSteps, ...dependsOn], settlesAfter });
     });
     const members = controlPlanes.flatMap(({ member }) => member ?? []);
-    // Declared even without workers, because the update that removes the last worker needs the script.
+    // Install admit.sh even if no workers are configured: it is still needed to remove the last worker.
     const stored = storeAdmit(`${name}-worker-scripts`, context, { parent });
     const beforeWorkers = [...dependsOn, stored, context.admin.resource];
     const rollouts = pools.map((pool) =>

@@ -18,15 +18,15 @@ import { removalMarker } from "./restore";
 import { uploadSnapshots } from "./uploadSnapshots";
 
 export interface ManagedNodes {
-    /** The steps after which kubectl can reach the API. */
+    /** The resources to wait for before using kubectl. */
     readonly clusterSteps: readonly pulumi.Resource[];
-    /** The steps after which all nodes are Ready. */
+    /** Depend on these resources to wait until all nodes are Ready. */
     readonly members: readonly pulumi.CustomResource[];
     readonly controlPlanes: readonly Node[];
     readonly etcdSnapshotsKey?: pulumi.Output<string> | undefined;
 }
 
-/** Declares the steps of the load balancers, etcd, the nodes and the addons, in their order. */
+/** Declares the resources that set up the load balancers, etcd, the nodes and the addons, in dependency order. */
 export function manageNodes(phase: PhaseArgs, kubectl: pulumi.Resource): ManagedNodes {
     const { name, parent, config, platform, context, machines, exists } = phase;
     const balancers = loadBalancers(phase);

@@ -16,9 +16,9 @@ interface Entry extends NamedKubeconfig {
 }
 
 /**
- * Declares the entries of `kubeconfigs`, and returns their kubeconfigs as a secret; undefined if there are none.
- * Kubernetes cannot revoke a certificate, so each entry gets a user name that is never used again, and no group.
- * Deleting the bindings of that user revokes it.
+ * Issues a kubeconfig for each entry of the `kubeconfigs` setting. Returns them as a secret, or undefined if there are
+ * none. Kubernetes cannot revoke certificates, so each certificate has a unique user name and no group. Access can then
+ * be revoked by deleting that user's role bindings.
  */
 export function namedKubeconfigs(
     args: PhaseArgs,
@@ -27,7 +27,8 @@ export function namedKubeconfigs(
     const { config, context, existingResources = new Set<string>() } = args;
     const configured = Object.entries(config.kubeconfigs ?? {}).sort(([one], [other]) => (one < other ? -1 : 1));
     const group = `${args.name}-kubeconfigs`;
-    // Keep an existing component even without entries: it also revokes bindings that an etcd restore brings back.
+    // Keep the component after the last kubeconfig is removed: an etcd restore may bring back revoked role bindings,
+    // and the component deletes them again.
     if (configured.length === 0 && !existingResources.has(group)) {
         return undefined;
     }
@@ -40,8 +41,9 @@ export function namedKubeconfigs(
         name,
         user: pulumi.interpolate`kubeconfig:${name}:${idOf(name, "granted").hex}`,
     }));
-    // The id of a removed entry is replaced instead of deleted. Pulumi deletes only at the end of a successful update,
-    // so after a failed one, adding the name again would bind the old user again.
+    // When a kubeconfig is removed, replace the random ID in its user name instead of deleting the ID. Pulumi deletes
+    // resources only at the end of a successful update. After a failed update the old ID would remain, and adding the
+    // same name again would give the revoked certificate its access back.
     const revoked = [...existingResources]
         .flatMap((resource) => (resource.startsWith(idPrefix) ? resource.slice(idPrefix.length) : []))
         .filter((name) => !entries.some((entry) => entry.name === name))
@@ -97,9 +99,10 @@ function issueKubeconfig(
         );
 }
 
-/** Replaces the private key when the user name changes, because the previous holder still has it. */
+/** Generates a new private key when the user name changes, because the previous user still has the old key. */
 function newKeyFor(user: pulumi.Output<string>): pulumi.ResourceTransformation {
-    // Pulumi refuses an unknown trigger in an update, as when `--target` skips a new entry.
+    // The user name is unknown if `--target` skips a new kubeconfig. Use null then, because Pulumi accepts an unknown
+    // `replacementTrigger` only in a preview.
     const replacementTrigger = resolveOutputs(user).then((value) =>
         pulumi.isUnknown(value) && !pulumi.runtime.isDryRun() ? null : value,
     );

@@ -18,7 +18,7 @@ export function optionalAddons(args: PhaseArgs, members: readonly pulumi.Resourc
     const builtIns = builtInAddons(config);
     const names = [...builtIns, ...userReleases.map(({ name }) => name)];
     const group = `${args.name}-addons`;
-    // Keep an existing component even without addons, because its prune step must uninstall the last one.
+    // Keep the component after the last addon is removed from the configuration, so that it can uninstall that addon.
     if (names.length === 0 && existingResources?.has(group) !== true) {
         return;
     }
@@ -65,7 +65,8 @@ function builtInRelease(name: BuiltInAddon, { config, platform }: PhaseArgs): Re
                 address,
                 replicas = Math.min(2, ingressCapacity(config)),
             } = config.traefik ?? traefik({});
-            // HAProxy checks every second. Other load balancers take longer to notice a change.
+            // HAProxy runs a health check every second. Other load balancers take longer to notice that Traefik is
+            // stopping.
             const drainSeconds = platform.loadBalancers.length > 0 ? 8 : 30;
             const settings = { image, flags, replicas, drainSeconds, hasGatewayApi: config.gatewayApi === true };
             return (

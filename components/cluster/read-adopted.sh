@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Prints what identifies a machine as part of a cluster, one "name value" per line. Read-only, and prints no secret.
+# Prints a machine's CA certificates, Node details and cluster settings, one "name value" pair per line.
+# Read-only, and prints no secrets.
 
 main() {
   local file

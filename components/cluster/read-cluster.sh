@@ -29,7 +29,8 @@ read_objects() {
       'jsonpath={range .items[*]}pod {.spec.nodeName} {.metadata.namespace} {.spec.volumes[*].persistentVolumeClaim.claimName}{"\n"}{end}'
 }
 
-# Prints each line of a response after the index of its path. Of the metrics, only those of deprecated APIs are needed.
+# GETs each path in API_PATHS, and prints the response lines prefixed with "path INDEX". From /metrics it prints only
+# apiserver_requested_deprecated_apis.
 read_paths() {
   local index
   for index in "${!API_PATHS[@]}"; do

@@ -18,9 +18,10 @@ export function clusterDataMarker(
 }
 
 /**
- * A marker resource that makes a restore skip draining and removing the old nodes: the old cluster is being discarded,
- * and its admin machine may be gone. The removal steps are `deletedWith` this marker. Replacing `data` deletes the
- * marker before any machine is deleted. The marker is recreated after `machines`.
+ * A marker resource that makes an etcd restore skip draining and removing the old nodes: the old cluster is being
+ * discarded, and the machine that runs kubectl may be gone. A restore replaces `data` (see `clusterDataMarker`), which
+ * deletes this marker before any machine. Pulumi then skips the node removal scripts, because they are `deletedWith`
+ * the marker. The marker is recreated once the resources in `machines` exist.
  */
 export function removalMarker(
     name: string,

@@ -3,7 +3,7 @@ import type { AdminClient } from "../addons/releases/adminClient";
 import { ClusterApi } from "../addons/releases/clusterApi";
 import type { KubernetesObject } from "../addons/releases/objects";
 
-/** The rights of the named kubeconfig `name`, whose certificate authenticates `user`. */
+/** The permissions of one entry of the `kubeconfigs` setting. `user` is the user name in its client certificate. */
 export interface Grant extends Omit<NamedKubeconfig, "days"> {
     readonly name: string;
     readonly user: string;
@@ -12,7 +12,7 @@ export interface Grant extends Omit<NamedKubeconfig, "days"> {
 const label = "pulumi-kubeadm/kubeconfig";
 const apiGroup = "rbac.authorization.k8s.io";
 
-/** Applies the role bindings for `grants`, and deletes all other bindings of named kubeconfigs. */
+/** Applies the role bindings for `grants`, and deletes any others that were created for the `kubeconfigs` setting. */
 export async function reconcileBindings(grants: readonly Grant[], client: AdminClient): Promise<void> {
     const api = new ClusterApi(client);
     await api.discover();
@@ -53,7 +53,7 @@ async function ensureNamespaces(grants: readonly Grant[], client: AdminClient): 
     }
 }
 
-/** A missing role is no error, because an addon may create it later in the same update. */
+/** A missing ClusterRole causes only a warning, because an addon may create it later in the same update. */
 async function warnOfMissingRoles(grants: readonly Grant[], api: ClusterApi): Promise<void> {
     const names = [...new Set(grants.map(({ role }) => role))];
     const found = names.length === 0 ? [] : await api.list(`clusterroles.${apiGroup}`, ...names, "--ignore-not-found");

@@ -51,7 +51,7 @@ refuse_second_cluster() {
     [[ $url != "https://$ADDRESS:2379" ]] || continue
     ! curl --noproxy '*' --silent --max-time 3 --cacert "${client_files[0]}" --cert "${client_files[1]}" --key "${client_files[2]}" \
       --output /dev/null "$url/health" ||
-      fail "an etcd with this CA answers at $url" "this cluster already exists" \
+      fail "etcd with the same CA already runs at $url" "this cluster already exists" \
         "etcd is initialized only once; if this Pulumi state is outdated, import the current one"
   done
 }

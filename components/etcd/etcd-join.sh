@@ -30,7 +30,7 @@ main() {
 # Deletes the data of a former member, because etcd would not start with it.
 clear_data() {
   [[ ! -e $data_folder/member || -e $member_record ]] ||
-    fail "$data_folder has data, and there is no record that pulumi-kubeadm created that member" \
+    fail "$data_folder has data, and there is no record that pulumi-kubeadm created this data" \
       "etcd was set up by hand, or $member_record was deleted; the data was left untouched" \
       "stop etcd and move $data_folder/member to a safe place, then run \`pulumi up\` again"
   systemctl stop etcd

@@ -13,7 +13,7 @@ main() {
       phase "replacing expired certificates"
       place_certificates
     fi
-    phase "downloading etcd if its version changes"
+    phase "downloading etcd if needed"
     has_etcd_program etcd || get etcd >/dev/null
     return
   fi

@@ -115,7 +115,7 @@ roll_back() {
     "fix the reported error, then run \`pulumi up\` again"
 }
 
-# Records the desired member count. Surplus members are removed after this step.
+# Records the desired member count in etcd. Surplus members are removed later in the same `pulumi up`.
 declare_size() {
   [[ $(etcdctl get "$size_key" --print-value-only) == "$ETCD_SIZE" ]] || etcdctl put "$size_key" "$ETCD_SIZE" >/dev/null
 }

@@ -77,7 +77,7 @@ export interface EtcdArgs {
      * the old etcd is discarded anyway.
      */
     readonly removalMarker: pulumi.Resource;
-    /** Resource name of the step that uploads the snapshot, if this `pulumi up` restores one. */
+    /** The name of the Pulumi resource that copies the snapshot to the machine during a restore. */
     readonly snapshotName: string;
     readonly snapshot: Snapshot;
 }
@@ -110,7 +110,7 @@ export class Etcd extends pulumi.ComponentResource {
         this.registerOutputs();
     }
 
-    /** The join steps. When they have completed, every member is a voting member. */
+    /** Depend on these resources to wait until all etcd members have joined and become voters. */
     get joined(): readonly pulumi.Resource[] {
         return this.members.flatMap(({ joined }) => joined ?? []);
     }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Copies an etcd snapshot to the machine that restores it. Runs on the operator's computer.
+# Copies an etcd snapshot to the machine that restores it. Runs on the user's computer.
 : "${SNAPSHOT_FILE:?}"
 
 main() {

@@ -61,7 +61,7 @@ async function sizeOf(file: string): Promise<number> {
     try {
         return (await stat(file)).size;
     } catch {
-        throw new Error(`there is no file ${file}; a relative path starts at the project folder`);
+        throw new Error(`there is no file ${file}; relative paths are resolved from the project folder`);
     }
 }
 

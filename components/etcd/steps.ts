@@ -13,7 +13,7 @@ import { partsOf } from "../../base/software";
 export interface EtcdContext extends Downloads {
     readonly clusterConfiguration: Pick<ClusterConfig, "kubernetesVersion" | "etcdExtraArgs" | "etcdCertSANs">;
     readonly etcdSnapshots: EtcdSnapshots;
-    /** How many days before expiry certificates are renewed. */
+    /** Certificates are renewed this many days before they expire. */
     readonly renewCertificatesBefore: number;
     readonly pki: Pki;
     /** Identifies the snapshot that the cluster was last restored from; empty if it was never restored. */

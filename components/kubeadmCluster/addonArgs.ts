@@ -9,7 +9,7 @@ import { isMap } from "./values";
 const placeholder = "known-during-the-update.invalid";
 const placeholderManifest = `{apiVersion: v1, kind: ${unknownKind}, metadata: {name: ${placeholder}}}`;
 
-/** What stands in for an unknown value during a preview, by its path. */
+/** Placeholders for values that are unknown during a preview, by argument path (such as `manifests.0.yaml`). */
 const placeholders: readonly (readonly [RegExp, unknown])[] = [
     [/^addonSecrets(\.[^.]+)?$/, {}],
     [/^manifests\.\d+\.yaml$/, placeholderManifest],
@@ -20,9 +20,9 @@ const placeholders: readonly (readonly [RegExp, unknown])[] = [
 ];
 
 /**
- * The addon arguments with placeholders for values that are unknown during a preview. Other unknown arguments are
- * omitted, but omitting these would make the preview show their addons as removed. `kubeconfigs`, `rotation` and
- * `adoption` must not be omitted either.
+ * Replaces unknown values in the addon arguments with placeholders during a preview. Omitting them, as is done for
+ * other arguments, would make the preview show the addons as removed. Also covers `kubeconfigs`, `rotation` and
+ * `adoption`. Throws if an unknown value has no placeholder.
  */
 export function knownAddonArgs(subject: string, args: Readonly<Record<string, unknown>>): Record<string, unknown> {
     const problems: string[] = [];
@@ -31,7 +31,7 @@ export function knownAddonArgs(subject: string, args: Readonly<Record<string, un
             const [, standIn] = placeholders.find(([pattern]) => pattern.test(path)) ?? [];
             if (standIn === undefined) {
                 problems.push(
-                    `${path}: must be known during the preview; use outputs only for single values, such as those in values, yaml and addonSecrets`,
+                    `${path}: must be known during the preview; use Pulumi outputs only for individual fields, such as a chart's values, a manifest's yaml or an entry of addonSecrets`,
                 );
             }
             return typeof standIn === "function" ? (standIn as (path: string) => string)(path) : standIn;

@@ -54,13 +54,13 @@ export interface KubeadmClusterArgs {
      */
     replace?: pulumi.Input<pulumi.Input<string>[]>;
     /**
-     * Refuses to destroy the cluster, and requires `confirmDeletion` for edits that lose data.
+     * Protects the cluster from being destroyed, and requires `confirmDeletion` for config changes that lose data.
      * @default false
      */
     deletionProtection?: pulumi.Input<boolean>;
     /**
-     * Names that confirm a refused loss of data, such as that of a pool, a node or a key. Each entry allows one
-     * deletion.
+     * Names of the pools, nodes, keys or other items whose data you agree to lose. Each entry allows one deletion
+     * that would otherwise be refused.
      */
     confirmDeletion?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -93,7 +93,7 @@ export interface KubeadmClusterArgs {
      */
     dnsUpstreams?: pulumi.Input<pulumi.Input<string>[]>;
     /**
-     * DNS servers for particular domains, by domain.
+     * Maps a domain to the DNS servers that resolve it.
      */
     dnsStubDomains?: pulumi.Input<Record<string, any>>;
     /**
@@ -164,7 +164,7 @@ export interface KubeadmClusterArgs {
      */
     controlPlaneLabels?: pulumi.Input<Record<string, any>>;
     /**
-     * Node labels for the pool `worker`.
+     * Node labels for the default worker pool, which is named `worker`.
      */
     workerLabels?: pulumi.Input<Record<string, any>>;
     /**
@@ -177,7 +177,7 @@ export interface KubeadmClusterArgs {
     workerTaints?: pulumi.Input<pulumi.Input<string>[]>;
     /**
      * Settings of individual nodes, by machine name. `labels`, `taints` and `kubeletExtraArgs` are added to those
-     * of the node's pool. `name` sets its name in Kubernetes.
+     * of the node's pool. `name` sets the node's name in Kubernetes.
      */
     nodes?: pulumi.Input<Record<string, any>>;
     /**
@@ -211,7 +211,7 @@ export interface KubeadmClusterArgs {
      */
     metricsServer?: pulumi.Input<string>;
     /**
-     * Ingress controller behind ports 80 and 443 of the load balancer: `traefik` or `none`.
+     * Ingress controller to install: `traefik` or `none`. The load balancer forwards ports 80 and 443 to it.
      */
     ingress?: pulumi.Input<string>;
     /**
@@ -359,8 +359,9 @@ export interface KubeadmClusterArgs {
      */
     hosts: Record<string, KubeadmHost>;
     /**
-     * Virtual IP for the API server: an unused address in the network of `hosts`. It fails over between
-     * `load-balancer` and `load-balancer-2` or, if `hosts` has `admin` instead, between the control planes.
+     * Virtual IP for the API server: an unused address in the machines' network. It fails over between
+     * `load-balancer` and `load-balancer-2`. If `hosts` lists an `admin` machine instead of load balancers, it
+     * fails over between the control planes.
      */
     virtualAddress?: pulumi.Input<string>;
     /**
@@ -373,8 +374,8 @@ export interface KubeadmClusterArgs {
      */
     hostsAgent?: pulumi.Input<boolean>;
     /**
-     * SSH jump host, `load-balancer` or `admin`, if your computer cannot reach the other machines in `hosts`
-     * directly.
+     * The machine to use as the SSH jump host: `load-balancer` or `admin`. Set it if your computer cannot reach
+     * the other machines in `hosts` directly.
      */
     hostsBastion?: pulumi.Input<string>;
 }

@@ -93,8 +93,8 @@ function withPlaceholders(hosts: unknown, before: ClusterFacts | undefined): Arg
 }
 
 /**
- * Removes from `nodes` only the values that are unknown during a preview, such as a new server's provider ID. An
- * unknown node name is assumed to be unchanged.
+ * Returns the `nodes` argument without the values that are unknown during a preview, such as a new server's provider
+ * ID. An unknown node name is assumed to be unchanged.
  */
 function knownNodeSettings(nodes: unknown, hosts: Args, before: ClusterFacts | undefined): Args {
     const names = before?.customNames ?? {};

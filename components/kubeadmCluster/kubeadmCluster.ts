@@ -63,7 +63,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     readonly certificatesEnd: pulumi.Output<Record<string, string>>;
     /** The key that decrypts etcd snapshots in S3; empty if uploads were never enabled. Secret. */
     readonly etcdSnapshotsKey: pulumi.Output<string>;
-    /** The address and class names for applications. */
+    /** The ingress address, and the IngressClass, GatewayClass and StorageClass names for applications to use. */
     readonly apps: pulumi.Output<KubeadmApps>;
 
     constructor(

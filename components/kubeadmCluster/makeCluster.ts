@@ -133,7 +133,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
         opts,
     );
     const isWhole = pulumi.output(isWholeUpdate(record, steps.allRan, within?.parent));
-    // A preview prints all of `facts`, so omit the default that `parseFacts` fills in.
+    // Omit `restore` if it has its default value, to keep the preview short. `parseFacts` adds the default back.
     const { restore, ...rest } = after;
     const saved = isDeepStrictEqual(restore, neverRestored) ? rest : after;
     const completed = { ...saved, admissions: cluster.admissions, serial, keys: fingerprints, confirmed };
@@ -161,7 +161,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
     };
 }
 
-/** Waits for the last step, and returns whether all steps ran: `--target` and `--exclude` skip steps without an error. */
+/** Waits for the cluster's last resource. Returns false if `--target` or `--exclude` silently skipped resources. */
 async function isWholeUpdate(
     record: StateRecord,
     allRan: () => Promise<boolean>,

@@ -7,7 +7,7 @@ export interface IngressBackends {
     readonly maxConnections: number;
 }
 
-/** The sections of haproxy.cfg that pass ports 80 and 443 to Traefik, with the client's address. */
+/** The haproxy.cfg sections that forward ports 80 and 443 to Traefik. The PROXY protocol preserves the client IP. */
 export function ingressSections({ nodes, maxConnections }: IngressBackends): string {
     // Reasons for the settings below:
     // - The idle timeouts are just above Traefik's 180 s, so that Traefik closes idle connections cleanly.

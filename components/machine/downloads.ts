@@ -8,7 +8,8 @@ export interface Downloads {
     /** Whether `mirror` is a file:// folder that stays mounted on the machine, so that its files need not be copied. */
     readonly mirrorStays: boolean;
     /**
-     * One line for each file: name, architecture, path, SHA-256 or "-", and the path of the publisher's checksum file.
+     * One line per file: name, architecture, URL path, SHA-256 ("-" if none is pinned), and the path of the publisher's
+     * checksum file.
      */
     readonly downloads: readonly string[];
     readonly httpProxy?: HttpProxy | undefined;

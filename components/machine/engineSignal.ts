@@ -4,7 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 /** gRPC's `ConnectivityState.READY`. */
 const connected = 2;
 
-/** The resource monitor. Pulumi's test mocks have no channel. */
+/** The gRPC client for Pulumi's resource monitor. `getChannel` is optional because Pulumi's test mocks lack it. */
 interface Monitor {
     getChannel?(): { getConnectivityState(tryToConnect: boolean): number };
 }
@@ -17,7 +17,7 @@ export async function whileEngineRuns<T>(
     const channel = (pulumi.runtime.getMonitor() as Monitor | undefined)?.getChannel?.();
     const timer = setInterval(() => {
         if (channel !== undefined && channel.getConnectivityState(false) !== connected) {
-            stop.abort(new Error("stopped, because the update has ended"));
+            stop.abort(new Error("the operation was cancelled because the update has ended"));
         }
     }, 200);
     setMaxListeners(0, stop.signal);

@@ -11,15 +11,15 @@ export interface InitRecordArgs extends Pick<RemoteScriptArgs, "script" | "value
     /** The machine that runs the script. */
     readonly machine: Machine;
     readonly admin: Machine;
-    /** The resources to wait for, or "exists" if an earlier update has completed the initialization. */
+    /** The resources to wait for, or "exists" if an earlier `pulumi up` already initialized the cluster or etcd. */
     readonly after: readonly pulumi.Resource[] | "exists";
     /** Identifies the etcd snapshot that was last restored, if any. A different value runs the initialization again. */
     readonly origin?: string;
 }
 
 /**
- * The step that initializes the cluster or etcd exactly once. Later runs of `pulumi up` drop the step's dependencies on
- * machines. Keeping them could form a cycle, because a replacement machine may wait for the other machines.
+ * Declares the resource that initializes the cluster or etcd exactly once. In later runs of `pulumi up` it no longer
+ * depends on the machines. That avoids a dependency cycle, since a replacement machine may wait for the other machines.
  */
 export function initRecord(
     name: string,

@@ -4,7 +4,7 @@ import type { Machine } from "./machine";
 import { RemoteScript } from "./remoteScript";
 import type { Script } from "./script";
 
-/** The step that installs kubectl or etcdctl on the admin machine: the host from which scripts manage the cluster. */
+/** Installs kubectl or etcdctl on the admin machine: the host from which scripts manage the cluster. */
 export function installOnAdmin(
     name: string,
     script: Script,

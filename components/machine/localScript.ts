@@ -13,8 +13,8 @@ export interface LocalScriptArgs {
      */
     readonly onUpdate?: "run";
     /**
-     * Whether deleting the resource runs the latest script and values, rather than those it was created with. If so,
-     * changing either clears `stdout`, although the script does not run. @default false
+     * If true, `delete` uses the latest script and values instead of those that the resource was created with. As a
+     * side effect, changing the script or its values clears `stdout` without running the script. @default false
      */
     readonly deletesWithLatest?: boolean;
     /** Whether a replacement is created before this resource is deleted. @default false */
@@ -22,7 +22,7 @@ export interface LocalScriptArgs {
 }
 
 /**
- * A script that runs on the operator's computer, with the argument `create` or `delete`. Unless `onUpdate` is set, only
+ * A script that runs on the user's computer, with the argument `create` or `delete`. Unless `onUpdate` is set, only
  * a changed trigger runs it again, so `stdout` stays valid for the lifetime of the resource.
  */
 export class LocalScript extends local.Command {

@@ -13,7 +13,6 @@ export type Connection = types.input.remote.ConnectionArgs & {
 /** One SSH hop: the machine itself or its bastion. */
 type SshHop = Pick<Connection, "user" | "host" | "port" | "hostKey">;
 
-/** The default SSH port. */
 export const sshPort = 22;
 
 /** A machine that is reachable over SSH. It becomes a node when its kubelet joins the cluster. */

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a script on a machine over SSH, from the operator's computer.
+# Runs a script on a machine over SSH, from the user's computer.
 # $CLAIM holds the script, gzipped and in base64. The `delete` action succeeds even if the machine is unreachable, so
 # that a dead machine can be replaced.
 : "${CLAIM:?}" "${reported:?}"
@@ -35,8 +35,8 @@ main() {
   fi
 }
 
-# is_agent_rejected OUTPUT: whether sshd answered, but the operator's agent could not log in. Even a delete fails then,
-# because the machine may be alive.
+# is_agent_rejected OUTPUT: whether sshd answered, but the login with the user's SSH agent failed. In that case even the
+# `delete` action fails, because the machine may still be running.
 is_agent_rejected() {
   [[ -z $LOGIN_KEY ]] &&
     [[ $1 == *"Permission denied ("* || $1 == *"authentication failures"* || $1 == *"signing failed"* ]]
@@ -62,7 +62,7 @@ forward_progress() {
   done
 }
 
-# explain_login OUTPUT: fails with the reason why the login or sudo did not run the script.
+# explain_login OUTPUT: fails with an explanation of the SSH or sudo error in OUTPUT.
 explain_login() {
   local user=${LOGIN%@*} seen=$1 pattern cause repair
   while IFS='#' read -r pattern cause repair; do

@@ -6,8 +6,8 @@ import type { Values } from "./remoteScript";
 import { Script } from "./script";
 
 /**
- * Runs a script (the output of `Script.pack`) on a machine from a `LocalScript`, for steps that clean up the machine
- * when they are deleted. Unlike a `RemoteScript`, the delete succeeds even if the machine is unreachable.
+ * Lets a `LocalScript` run a script (the output of `Script.pack`) on a machine over SSH. Use it for resources that
+ * clean up the machine on delete: unlike a `RemoteScript`, they can be deleted even if the machine is unreachable.
  */
 export const overSsh = new Script("components/machine/over-ssh.sh", "ssh.sh");
 
@@ -15,8 +15,8 @@ export const overSsh = new Script("components/machine/over-ssh.sh", "ssh.sh");
 export const overSshAfterBoot = overSsh.with("await-login.sh");
 
 /**
- * A step that runs a script on a machine whenever its values change. Deleting the step runs the script with `delete`,
- * unless the machine is deleted too.
+ * Declares a resource that runs a script on a machine whenever the script's input variables change. Deleting the
+ * resource runs the script with the argument `delete`, unless the machine is deleted too.
  */
 export function reversibleStep(
     name: string,

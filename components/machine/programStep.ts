@@ -8,7 +8,7 @@ import type { StepServer } from "./stepServer";
 
 export interface ProgramStepArgs extends Pick<local.CommandArgs, "stdin" | "delete" | "logging"> {
     readonly server: StepServer;
-    /** Values whose change runs the step again. */
+    /** The step runs again when any of these values changes. */
     readonly triggers: readonly pulumi.Input<string>[];
     /**
      * Outputs that `run` reads. The step starts only after they have resolved: waiting inside `run` could use up
@@ -30,8 +30,8 @@ export class ProgramStep extends local.Command {
     constructor(name: string, args: ProgramStepArgs, opts: pulumi.CustomResourceOptions) {
         const { server, run, triggers, reads, ...inputs } = args;
         const none = (): pulumi.Resource[] => [];
-        // Pulumi flattens this list. Given a bare promise, it would wrap all dependencies in an output, and search every
-        // object that they refer to for unknown values. That takes quadratic time in the number of workers.
+        // Wrap the promise in a list, which Pulumi flattens. With a bare promise, Pulumi would search every object
+        // reachable from the dependencies for unknown values, which takes quadratic time in the number of workers.
         const dependsOn = [resolveOutputs(reads).then(none, none)] as unknown as pulumi.Resource[];
         // Pulumi keeps its settings in the async context, which a socket's callbacks do not inherit.
         const handler = AsyncResource.bind((stop: AbortController) => whileEngineRuns(run, stop));

@@ -38,15 +38,15 @@ export interface RemoteScriptArgs {
  * including secrets, are sent on stdin.
  */
 export class RemoteScript extends remote.Command {
-    /** The compressed script and values as this `pulumi up` declares them. `stdin` may still hold older ones. */
+    /** The compressed script and values that this `pulumi up` should run. `stdin` may hold those of an earlier run. */
     private readonly desiredStdin: pulumi.Output<string>;
 
     constructor(name: string, args: RemoteScriptArgs, opts: pulumi.CustomResourceOptions) {
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
         const stdin = pulumi.secret(stdinOf(args));
         const followed = args.follows === undefined ? [] : [args.follows];
-        // With `follows`, the triggers are made secret so that a preview prints their diff as one line. With
-        // `hideDiffs`, the preview would print all other inputs instead.
+        // If `follows` is set, mark the triggers as secret, so that a preview prints their diff as one line. Pulumi's
+        // `hideDiffs` option is no substitute: it makes the preview print all the other inputs.
         const triggers = [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== "");
         super(
             name,
@@ -135,7 +135,7 @@ export function trackSteps(): {
 // The command for an action that does nothing. It must still read stdin, or the command provider reports an error.
 const nothing = "cat >/dev/null";
 
-/** The remote command that runs a packed script from stdin as root. A limit of 0 means no limit. */
+/** The command that runs a compressed script from stdin as root. If `limitSeconds` is 0, there is no timeout. */
 export function commandLine(action: "create" | "update" | "delete", limitSeconds: number): string {
     return `${unpack} | sudo --non-interactive timeout --kill-after=10 ${limitSeconds} bash -s -- ${action}`;
 }

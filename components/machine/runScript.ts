@@ -55,7 +55,7 @@ export async function runLocally(text: string, { signal, onLine }: RunOptions): 
                 process.kill(-child.pid);
             }
         } catch {
-            // All processes of the group have already exited.
+            // bash and all its child processes have already exited.
         }
     };
     signal.addEventListener("abort", kill);

@@ -45,7 +45,7 @@ export class Script {
         return new Script(this.file, ...this.parts, ...more);
     }
 
-    /** Throws unless `names` are exactly the values that the script declares. */
+    /** Throws unless `names` lists exactly the input variables that the script declares. */
     check(names: readonly string[]): void {
         const missing = this.declared.filter((name) => !names.includes(name));
         const unknown = names.filter((name) => !this.declared.includes(name));
@@ -86,9 +86,7 @@ export function readScript(file: string): string {
     return readFileSync(join(packageRoot, file), "utf8");
 }
 
-/**
- * Finds a function library: first in the `parts` folder that is next to `file` or contains it, then in `sharedParts`.
- */
+/** The path of a function library. For a `file` in x/ or x/parts/, looks in x/parts/, then in `sharedParts`. */
 function partOf(file: string, part: string): string {
     const folder = dirname(file);
     const own = join(basename(folder) === "parts" ? folder : join(folder, "parts"), part);

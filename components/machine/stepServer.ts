@@ -1,6 +1,7 @@
 /*
  * Lets local Commands call functions of the running program (ADR 32). A Command runs a launcher script, which sends the
- * function's name over a Unix socket and prints the result. Both files are private and exist only during `pulumi up`.
+ * function's name over a Unix socket and prints the result. The script and the socket are accessible only to the
+ * current user, and exist only during `pulumi up`.
  */
 import { createHash } from "node:crypto";
 import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -10,10 +11,13 @@ import * as pulumi from "@pulumi/pulumi";
 import { withoutDependencies } from "../../base/withoutDependencies";
 import { quote } from "./script";
 
-/** Returns the Command's stdout. `stop` is aborted if the Command's process exits first. */
+/**
+ * A function that a Command calls. Its result becomes the Command's stdout. `stop` is aborted if the Command's process
+ * exits before the function returns.
+ */
 type Handler = (stop: AbortController) => Promise<string>;
 
-/** The reply is the exit code as one digit, followed by the output. */
+/** The socket client that a Command runs. The server replies with a one-digit exit code, followed by the output. */
 const client = `let reply = "";
 require("node:net").connect(process.argv[1])
   .setEncoding("utf8")
@@ -28,13 +32,13 @@ require("node:net").connect(process.argv[1])
 /** macOS limits the path of a socket to 103 bytes. */
 const longestSocketFolder = 70;
 
-/** Serves the functions of one group of steps, until Pulumi has finished with all of them. */
+/** A Unix socket server that runs functions on behalf of local Commands. It closes after the last Command is done. */
 export class StepServer {
     private readonly handlers = new Map<string, Handler>();
     private readonly id: pulumi.Output<string>;
     private close: (() => void) | undefined;
 
-    /** `scope` is a public value that is unique to the cluster and the same in every update. */
+    /** `scope` is a non-secret string that identifies the cluster and stays the same in every `pulumi up`. */
     constructor(scope: pulumi.Output<string>) {
         this.id = pulumi.unsecret(withoutDependencies(scope)).apply((text) => {
             const id = createHash("sha256").update(text).digest("hex").slice(0, 12);
@@ -76,12 +80,13 @@ export class StepServer {
             server.close();
             rmSync(folder, { recursive: true, force: true });
             try {
-                // If this program outlived the Pulumi engine, the next `pulumi up` may have rewritten the launcher.
+                // Delete the launcher script only if it is unchanged. If this process outlived the Pulumi engine, a
+                // later `pulumi up` may have written its own script to the same path.
                 if (readFileSync(launcher, "utf8") === text) {
                     rmSync(launcher);
                 }
             } catch {
-                // The next `pulumi up` has already removed the launcher.
+                // A later `pulumi up` has already deleted the file.
             }
         };
         process.on("exit", close);

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
 import { RemoteScript } from "./remoteScript";
 
-/** The lines `NODE: warning: TEXT` of a script's output, as `NODE: TEXT`. */
+/** Extracts the warnings from a script's output. Each line `NODE: warning: TEXT` is returned as `NODE: TEXT`. */
 export function warningsIn(output: unknown): string[] {
     const matches = typeof output === "string" ? [...output.matchAll(/^([^:\n]+): warning: (.+)$/gm)] : [];
     return matches.map(([, node = "", text = ""]) => `${node}: ${text}`);

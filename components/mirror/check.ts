@@ -97,5 +97,5 @@ function keyOf(image: NeededImage | undefined): string {
 }
 
 function notChecked(url: string, error: unknown): string {
-    return `${maskCredentials(url)} was not checked (${messageOf(error)}); the machines may still reach it`;
+    return `${maskCredentials(url)} was not checked (${messageOf(error)}); the nodes might still be able to reach it`;
 }

@@ -52,8 +52,8 @@ export function neededFiles(config: ClusterConfig, architectures: readonly Archi
 }
 
 /**
- * The CPU architectures that the mirror must cover. If the configuration names none, they are inferred from the
- * mirror's file `paths`. The fallback is amd64.
+ * The CPU architectures that the mirror must cover. If the configuration specifies none, they are inferred from
+ * `paths`, the list of files in the mirror. The fallback is amd64.
  */
 export function architecturesOf(config: ClusterConfig, paths: readonly string[]): Architecture[] {
     const known = platforms[config.platform].software?.(config).architecture;
@@ -66,7 +66,7 @@ export function architecturesOf(config: ClusterConfig, paths: readonly string[])
     return found.length === 0 ? ["amd64"] : found;
 }
 
-/** The images that a cluster pulls, except those that only a patch, a chart or a manifest names. */
+/** The images that a cluster pulls. Images that appear only in a patch, a chart or a manifest are not included. */
 export function neededImages(config: ClusterConfig): NeededImage[] {
     const ofKubeadm = nodeImages(config.kubernetesVersion, "control-plane");
     const names = [
@@ -85,8 +85,8 @@ export function neededImages(config: ClusterConfig): NeededImage[] {
             /^([^/]+)\/([^:]+):([^@]+)(?:@(.+))?$/.exec(pulledAs) ?? [];
         const mirrors = config.registryMirrors[registry] ?? config.registryMirrors[defaultRegistry] ?? [];
         const image = { name, registry, repository, tag, digest, mirrors };
-        // Without mirrors, check the registry itself. Exceptions are docker.io, whose API is on another host, and
-        // localhost, which this computer cannot check for a node.
+        // If a registry has no mirrors, check the registry itself. Skip docker.io, whose API is on another host, and
+        // localhost, which refers to the node and not to this computer.
         const isDirect = mirrors.length === 0 && !/^(docker\.io|localhost|127\.[\d.]+)(:|$)/.test(registry);
         return pulledAs === name
             ? image

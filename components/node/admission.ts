@@ -8,8 +8,8 @@ export interface Admission {
 }
 
 /**
- * When this machine was allowed to join: the saved entry if there is one, otherwise `now`. A failed `pulumi up` saves
- * nothing, so a retry gets a new time, which triggers a fresh bootstrap token.
+ * Returns the record of when this machine was allowed to join: the saved record, or a new one dated `now`. A failed
+ * `pulumi up` saves nothing, so a retry gets a new time, which triggers a fresh bootstrap token.
  */
 export function admissionOf(recorded: Admission | undefined, machine: string, now: string, keyVersion = 0): Admission {
     return recorded?.machine === machine

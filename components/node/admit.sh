@@ -16,7 +16,7 @@ main() {
     return
   fi
   if is_this_machine; then
-    phase "already a node"
+    phase "this machine has already joined the cluster"
     return
   fi
   # Clean up after the previous machine only on the first run. On a rerun (`update`), the Node belongs to this machine.
@@ -33,7 +33,7 @@ main() {
 is_this_machine() {
   local machine
   machine=$(node_field '{.metadata.annotations.pulumi-kubeadm/machine}') ||
-    fail "could not read the machine annotation of the Node $NODE" "the API server does not answer" "see the API server's log"
+    fail "could not read the machine ID annotation on the Node $NODE" "the API server does not answer" "see the API server's log"
   [[ $machine == "$IDENTITY" ]]
 }
 

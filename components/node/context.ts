@@ -74,7 +74,7 @@ export interface NodeContext extends Downloads {
     readonly isAdopted?: boolean;
     /** Identifies the snapshot that the cluster was last restored from; empty if it was never restored. */
     readonly origin: string;
-    /** The machine on which kubectl runs. `adminKubeconfig` is its secret kubeconfig. */
+    /** The machine on which scripts run kubectl. They authenticate with `adminKubeconfig`, a Pulumi secret. */
     readonly admin: Machine;
     readonly adminKubeconfig: pulumi.Output<string>;
 }
@@ -111,7 +111,7 @@ export interface NodeArgs extends JoiningArgs {
     readonly renewal: string;
     readonly admission: pulumi.Output<Admission>;
     readonly context: NodeContext;
-    /** Platform resources that the machine needs to reach the API endpoint. */
+    /** Infrastructure resources that must exist before the machine can reach the API endpoint. */
     readonly dependsOn: readonly pulumi.Resource[];
 }
 

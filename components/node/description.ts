@@ -1,7 +1,7 @@
 /*
- * The inputs of the Node and Document components. They exist for previews, reviews and policies, which cannot read the
- * secret inputs of the Commands. Pulumi prints all inputs of a changed component, so each long configuration document
- * is a separate component.
+ * Exposes node settings as inputs of Pulumi components, so that previews, reviewers and policies can read them. The
+ * Commands that apply the settings have secret inputs. Pulumi prints all inputs of a changed component, so each long
+ * YAML document, such as the ClusterConfiguration, gets its own component.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { stringify } from "yaml";
@@ -16,8 +16,9 @@ import { needsServingCertificate, servingPatch } from "./serving";
 import { patchesOf } from "./steps";
 
 /**
- * Declares a component for each configuration document that nodes share. Returns a `dependsOn` value that waits until
- * Pulumi has registered the components, so that a policy violation stops the update before a node gets the document.
+ * Declares a Pulumi component for each YAML document that nodes share, such as the KubeletConfiguration. Returns a
+ * `dependsOn` value that waits until Pulumi has registered the components, so that a policy violation stops the update
+ * before the YAML reaches a node.
  */
 export function declareDocuments(
     prefix: string,
@@ -41,14 +42,14 @@ class Document extends pulumi.ComponentResource {
     }
 }
 
-/** The inputs of a control plane's component. */
+/** The settings of a control plane node, as inputs for its Pulumi component. */
 export function describeControlPlane(args: NodeArgs): pulumi.Inputs {
     const { machine, role, labels, taints } = args;
     const nodeConfiguration = joinDocument(args).apply(asLines);
     return { role, address: machine.address, labels, taints, ...machineSettings(args), nodeConfiguration };
 }
 
-/** The inputs of a worker pool's component. `nodes` has an entry only for a worker with its own settings. */
+/** The settings of a worker pool, as inputs for its Pulumi component. `nodes` lists only workers with overrides. */
 export function describePool(pool: Pool, config: ClusterConfig, context: NodeContext): pulumi.Inputs {
     const { role, labels, taints, kubelet, containerd, maxUnavailable } = pool;
     const nodes = pool.nodes.map((name) => {

@@ -45,7 +45,7 @@ main() {
 # Fails if a cluster already answers at the endpoint. It retries, because the load balancer takes a moment to notice
 # that the API server of an interrupted run has stopped.
 refuse_second_cluster() {
-  wait_for 15 "the endpoint to be free" endpoint_is_free ||
+  wait_for 15 "the API server behind the endpoint to stop answering" endpoint_is_free ||
     fail "a cluster with this CA answers at $ENDPOINT" "another control plane already serves this cluster" \
       "a cluster is initialized only once; if this Pulumi state is outdated, import the current one"
 }

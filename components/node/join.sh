@@ -5,8 +5,8 @@
 main() {
   one_at_a_time
   start_log join
-  # Keep cluster traffic off the HTTP proxy. Control planes define a function that lists exact exceptions, because their
-  # static pods inherit NO_PROXY. Workers can use "*".
+  # Keep cluster traffic off the HTTP proxy. Workers can set NO_PROXY to "*". Control planes add only the cluster's
+  # addresses, because their static pods inherit NO_PROXY.
   if declare -F keep_cluster_off_proxy >/dev/null; then
     keep_cluster_off_proxy
   else

@@ -41,7 +41,7 @@ export interface NodeArgs {
     readonly taints: readonly string[];
     /** Folder on the node with patches for the static pods and the kubelet's configuration. */
     readonly patchesDirectory: string;
-    /** Kubelet flags of the platform and of the user. */
+    /** Extra kubelet flags: those that the platform (such as AWS) requires, and those that the user configured. */
     readonly kubeletArgs?: ExtraArgs;
 }
 
@@ -55,7 +55,7 @@ export interface Discovery {
     readonly token: string;
     /** `host:port` of the load balancer. */
     readonly apiServerEndpoint: string;
-    /** `sha256:` and the hash of the CA's public key. */
+    /** The hash of the CA's public key, in the form `sha256:<hex>`. */
     readonly caCertHashes: readonly string[];
 }
 

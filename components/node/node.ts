@@ -41,9 +41,9 @@ export interface InitArgs {
     readonly snapshotChecksum: string;
 }
 
-/** The resources that a prepared machine's join steps depend on. */
+/** The Pulumi dependencies of the steps that join a machine to the cluster. */
 export interface JoinArgs {
-    /** Restoring a snapshot deletes this resource, which makes Pulumi skip draining and removing the old node. */
+    /** A marker resource that a snapshot restore deletes. Pulumi then skips draining and removing the old node. */
     readonly removalMarker: pulumi.Resource;
     /** The cluster-wide steps, such as `kubeadm init`, that must complete before the node joins. */
     readonly dependsOn: readonly pulumi.Resource[];
@@ -96,8 +96,8 @@ export class Node extends pulumi.ComponentResource {
     }
 
     /**
-     * Runs `kubeadm init` on this node, once for a new cluster and once for each restore. The resource records that the
-     * cluster exists.
+     * Runs `kubeadm init` on this node, once for a new cluster and once for each snapshot restore. The presence of the
+     * returned resource in the Pulumi state shows that the cluster exists.
      */
     initializeCluster(
         name: string,
@@ -125,9 +125,8 @@ export class Node extends pulumi.ComponentResource {
             { parent: this },
         ).result;
         // With stacked etcd, prepare the machine before creating its token: a control plane that has a token but never
-        // joins blocks the others. The step below, which creates the token and drains the node on delete, also depends
-        // on the sysctls. They are therefore set before the first pod starts and reverted only after the node is
-        // drained.
+        // joins blocks the others. The step below creates the token, and drains the node on delete. It also depends on
+        // the sysctls, so that they are set before the first pod starts and reverted only after the drain.
         const preparation = hasEtcd(this.args) ? [this.prepared] : [];
         const admitted = new RemoteScript(
             `${this.name}-admit`,
@@ -187,8 +186,8 @@ export class Node extends pulumi.ComponentResource {
     }
 
     /**
-     * Makes a control plane encrypt Secrets with the newest key. `after` lists the steps that let all API servers
-     * decrypt with it.
+     * Makes this control plane encrypt Secrets with the newest key. It first waits for the steps in `after`, which
+     * distribute that key to all API servers.
      */
     encrypt(after: readonly pulumi.Resource[]): RemoteScript[] {
         return encryptionStep(`${this.name}-encrypt`, "write", this.args, { parent: this, dependsOn: [...after] });

@@ -63,8 +63,8 @@ prepare_kernel() {
   systemctl mask --quiet swap.target
 }
 
-# Lets the kubelet's graceful shutdown delay take effect in logind. The unattended-upgrades package would override it
-# with 30 s, so that package's setting is moved to a lower-priority file.
+# Lets the kubelet raise logind's InhibitDelayMaxSec for graceful node shutdown. The unattended-upgrades package would
+# override the kubelet's value with 30 s, so that package's setting is moved to a lower-priority file.
 order_shutdown_delays() {
   write_file /etc/systemd/logind.conf.d/50-pulumi-kubeadm.conf 0644 $'[Login]\nInhibitDelayMaxSec=30' || true
   write_file /etc/systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf 0644 "# 50-pulumi-kubeadm.conf" || true

@@ -39,8 +39,8 @@ refuse_other_keys() {
   done
 }
 
-# configuration VERSION: prints the EncryptionConfiguration with key VERSION first, so that it encrypts. All other keys
-# and plain text stay readable, so that old snapshots can be restored.
+# configuration VERSION: prints an EncryptionConfiguration that encrypts with key VERSION. Secrets that use another key
+# or are unencrypted stay readable, so that old snapshots can be restored.
 configuration() {
   local version
   printf '%s\n' "apiVersion: apiserver.config.k8s.io/v1" "kind: EncryptionConfiguration" "resources:" \

@@ -3,7 +3,7 @@
 # systemd applies them to interfaces created later.
 : "${GLOBS[@]-}" "${EXPLICIT[@]-}" "${PREPARED?}"
 
-# This file name sorts before that of the sysctls without wildcards, so that those take precedence.
+# Named to sort before 99-zz-pulumi-kubeadm.conf, so that the exact sysctl names in that file override these wildcards.
 readonly settings=/etc/sysctl.d/99-zy-pulumi-kubeadm-globs.conf
 
 main() {

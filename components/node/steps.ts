@@ -18,8 +18,8 @@ import type { Values } from "../machine/remoteScript";
 import { flannelImages, metricsServerImage, networkPoliciesImage, nodeImages, software } from "../../base/software";
 
 /**
- * The file name of a pool's kubelet patch. Patches apply in name order, so the user can place a patch before or after
- * this one with a digit below or above 5.
+ * The file name of a pool's kubelet patch. kubeadm applies patches in name order, so a user's patch named
+ * kubeletconfiguration4.yaml is applied before this one, and kubeletconfiguration6.yaml after it.
  */
 const poolPatch = "kubeletconfiguration5pool+merge.json";
 /**

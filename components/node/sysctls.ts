@@ -11,14 +11,14 @@ export type Sysctls = Readonly<Record<string, string>>;
 const setSysctls = new Script("components/node/set-sysctls.sh");
 const setSysctlGlobs = new Script("components/node/set-sysctl-globs.sh");
 
-/** A script that sets kernel parameters, with its own variables and the suffix of its step's name. */
+/** A script that sets kernel parameters, and its input variables. `suffix` is added to the Pulumi resource name. */
 interface SysctlScript {
     readonly suffix: string;
     readonly script: Script;
     readonly values: Readonly<Record<string, readonly string[]>>;
 }
 
-/** The scripts that these parameters need: one for full names, one for globs. */
+/** The scripts needed to apply `sysctls`: one for exact parameter names, and one for names with wildcards. */
 export function sysctlScripts(sysctls: Sysctls): SysctlScript[] {
     const globs = Object.keys(sysctls).filter(isGlob);
     const names = Object.keys(sysctls).filter((name) => !isGlob(name));

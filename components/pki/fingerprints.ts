@@ -46,7 +46,7 @@ export function fingerprint(key: string): string {
 /** The error message for CA keys, or other `permanentKeys`, that are missing or would be replaced. */
 export function lostKeysProblem(names: readonly string[]): string {
     return (
-        `the running cluster needs its original ${names.join(", ")}, which the Pulumi state lacks or this \`pulumi up\` would replace; ` +
+        `the running cluster needs its original ${names.join(", ")}, but that key material is missing from the Pulumi state or would be replaced by this \`pulumi up\`; ` +
         "run without --replace, add Pulumi aliases if you moved or renamed the component, or import the last complete Pulumi state " +
         '(docs/tasks/protection.md, "Keys")'
     );

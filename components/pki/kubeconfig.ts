@@ -49,8 +49,8 @@ export function kubeconfig(args: KubeconfigArgs): string {
 }
 
 /**
- * A secret admin kubeconfig for the `host:port` in `endpoint`, either for the user (`admin`) or for this program's
- * scripts (`steps`).
+ * Returns an admin kubeconfig as a Pulumi secret. `endpoint` is the API server's `host:port`. `who` selects the client
+ * certificate: "admin" for the user, "steps" for this program's scripts.
  */
 export function adminKubeconfig(
     clusterName: string,

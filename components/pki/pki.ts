@@ -23,7 +23,7 @@ export type { CertificateAndKey, PkiFile };
 
 /** A CA that currently issues certificates. During a key rotation, a second CA is trusted but issues none. */
 export interface Signer extends CertificateAndKey {
-    /** The trusted CA certificates: this CA's or, during a key rotation, both the old and the new CA's. */
+    /** The trust bundle: normally just this CA's certificate; during a key rotation, the old and the new one. */
     readonly bundlePem: pulumi.Output<string>;
     readonly version: number;
 }
@@ -38,7 +38,10 @@ export interface PkiArgs {
      * Whether Pulumi refuses to delete or replace the CA keys, service account key and encryption seed. @default false
      */
     readonly protect?: boolean;
-    /** The key generations to declare, and the state of their rotation. @default one generated set of keys */
+    /**
+     * The sets of cluster keys to declare (old and new during a key rotation), and the progress of the rotation.
+     * @default one generated set of keys
+     */
     readonly plan?: KeyPlan | undefined;
     /** @default 0 */
     readonly encryptionKeyVersion?: number | undefined;
@@ -64,7 +67,7 @@ export class Pki extends pulumi.ComponentResource {
     readonly encryptionSeed: pulumi.Output<string>;
     /** The keys that encrypt Secrets, from version 1 upwards. Secret. */
     readonly encryptionKeys: pulumi.Output<string[]>;
-    /** The seed of the workers' keys and tokens, which changes together with the signing CA. Secret. */
+    /** The secret seed from which workers' keys and tokens are derived. It changes when the signing CA changes. */
     readonly workerSeed: pulumi.Output<string>;
     readonly fingerprints: pulumi.Output<Fingerprints>;
     /** The algorithm of the keys that kubeadm generates. */
@@ -136,7 +139,7 @@ function declareGenerations(
         return new Generation(name, { version, source, expected, protect: isProtected, parent });
     };
     const signing = declare(signingVersion(rotation), protect);
-    // Do not protect the generation that issues no certificates: the next rotation phase may delete it.
+    // Do not protect the set of keys that is trusted but not used for signing: the next rotation phase may delete it.
     const others = trustedVersions(rotation)
         .slice(1)
         .map((version) => declare(version, false));
@@ -145,8 +148,8 @@ function declareGenerations(
 }
 
 /**
- * Saves the `RotationRecord`, if there is one, in the Pulumi state. Returns the Secrets encryption keys, and a function
- * `recorded` that delays a value until the record is saved.
+ * Saves the progress of the key rotation, if any, in the Pulumi state. Returns the Secrets encryption keys, and a
+ * function `recorded` that makes an output resolve only after the progress is saved.
  */
 function declareHistory(
     name: string,

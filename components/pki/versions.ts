@@ -5,7 +5,7 @@ import { phases, type Rotation } from "../../config/values/rotation";
 
 export type KeyAlgorithm = NonNullable<ClusterConfig["keyAlgorithm"]>;
 
-/** The key algorithm and user-supplied keys that were configured when a generation was created. Secret. */
+/** The key algorithm and user-supplied keys with which one generation of the cluster's PKI was created. Secret. */
 export interface GenerationSource {
     readonly algorithm: KeyAlgorithm;
     readonly given: GivenPki;
@@ -16,7 +16,7 @@ export const defaultSource: GenerationSource = { algorithm: "ECDSA-P256", given:
 /** The state of a cluster that has its original keys. */
 export const neverRotated: Rotation = { version: 1, phase: "finish" };
 
-/** A rotation phase, and the number of phase changes that led to it. */
+/** A phase of a key rotation. `count` is how many times the cluster has changed phase so far. */
 export interface CountedRotation extends Rotation {
     readonly count: number;
 }
@@ -29,21 +29,21 @@ export interface RotationRecord {
     readonly from: Rotation;
     readonly to: CountedRotation;
     /**
-     * All keys that have ever encrypted Secrets or, in `snapshotKeys`, snapshots in S3. They are kept after their seed
-     * is deleted, so that older snapshots can still be restored.
+     * Every key that has ever encrypted Secrets (`encryptionKeys`) or etcd snapshots in S3 (`snapshotKeys`). Old keys
+     * are kept after a rotation, so that older snapshots can still be restored.
      */
     readonly encryptionKeys: readonly string[];
     readonly snapshotKeys: readonly string[];
 }
 
-/** The keys of a cluster, as they are saved in the state or planned for an update. */
+/** Describes a cluster's PKI generations and key rotation, either as saved in the Pulumi state or as planned. */
 export interface KeyPlan {
     readonly sources: ReadonlyMap<number, GenerationSource>;
     /** Undefined if no rotation was ever started. */
     readonly record?: RotationRecord | undefined;
 }
 
-/** Numbers the phases of all rotations consecutively. */
+/** A sequence number for ordering the phases of key rotations: each phase is one higher than the phase before it. */
 export function positionOf({ version, phase }: Rotation): number {
     return version * phases.length + phases.indexOf(phase);
 }
@@ -54,28 +54,28 @@ export function nextPhase({ version, phase }: Rotation): Rotation {
         : { version, phase: phase === "trust" ? "sign" : "finish" };
 }
 
-/** The generation that issues certificates and tokens. */
+/** The version of the CAs and service account key that sign new certificates and tokens. */
 export function signingVersion({ version, phase }: Rotation): number {
     return phase === "trust" ? version - 1 : version;
 }
 
 /**
- * The generation of the last finished rotation. New encryption keys are derived only from its seed, because an
- * unfinished rotation can be reverted, which deletes the newer seed.
+ * The PKI version of the last finished rotation. New encryption keys are derived only from this version's random seed,
+ * because reverting an unfinished rotation deletes the newer version's seed.
  */
 export function finishedVersion({ version, phase }: Rotation): number {
     return phase === "finish" ? version : version - 1;
 }
 
 /**
- * The trusted generations. The one that issues certificates is first, because kubeadm uses the first certificate of a
+ * The CA versions that the cluster trusts. The signing CA comes first, because kubeadm uses the first certificate in a
  * CA file.
  */
 export function trustedVersions(rotation: Rotation): number[] {
     return [...new Set([signingVersion(rotation), finishedVersion(rotation), rotation.version])];
 }
 
-/** The name of a resource, fingerprint or CA in a generation. */
+/** Appends the PKI version to a name, as in "ca-v2". Version 1 has no suffix. */
 export function versioned(name: string, version: number): string {
     return version === 1 ? name : `${name}-v${version}`;
 }

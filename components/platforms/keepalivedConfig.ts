@@ -9,7 +9,10 @@ export interface KeepalivedConfigArgs {
     readonly peers: readonly string[];
     /** Local health check URL, which succeeds while this machine can serve the API. */
     readonly health: string;
-    /** Whether the virtual IP also receives ingress traffic, which needs HAProxy but no API server. @default false */
+    /**
+     * Whether the virtual IP also receives ingress traffic, which HAProxy can serve even while the API servers are
+     * down. @default false
+     */
     readonly hasIngress?: boolean;
     /** VRRP password of eight letters and digits, the most that the protocol allows. */
     readonly password: string;
@@ -31,8 +34,8 @@ export function keepalivedConfig({
     // Without peers, list the virtual IP as a dummy peer. An empty list would switch keepalived to multicast, which
     // briefly drops the virtual IP.
     const others = peers.length === 0 ? [virtualAddress] : peers;
-    // Without --fail, any HTTP response passes this check. A machine with a running HAProxy therefore gets the virtual
-    // IP even while all API servers are down.
+    // This check omits curl's --fail, so any HTTP response passes. A machine with a running HAProxy therefore gets the
+    // virtual IP even while all API servers are down.
     const runs = `
 vrrp_script runs {
     script "/usr/bin/curl --noproxy * --silent --max-time 1 --output /dev/null ${health}"

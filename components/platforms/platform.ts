@@ -5,11 +5,11 @@ import type { Machine } from "../machine/machine";
 export interface Endpoint {
     /** The address that nodes and pods use; kubeadm's controlPlaneEndpoint. */
     readonly forNodes: string;
-    /** The address that the operator's computer uses. */
+    /** The address at which the user reaches the API server from their own computer. */
     readonly forOperator: string;
     /**
-     * An extra SAN for the API server certificates, so that the operator can connect. @default the host of
-     * `forOperator`
+     * An extra SAN for the API server certificates: the name or IP that users connect to. Defaults to the host part of
+     * `forOperator`.
      */
     readonly certSAN?: string;
 }
@@ -18,7 +18,7 @@ export interface Endpoint {
 export interface IngressEndpoint {
     /** The IP address or DNS name that serves ports 80 and 443. */
     readonly address: string;
-    /** The base URLs for the operator's computer. @default those of `address` */
+    /** The base URLs at which the user reaches the ingress from their own computer. @default built from `address` */
     readonly urls?: { readonly http: string; readonly https: string };
     /** The addresses or CIDRs from which PROXY protocol headers are trusted. */
     readonly proxies: readonly string[];
@@ -59,12 +59,9 @@ export interface SelfJoiningPool {
 
 /** What the stack remembers about its machines from one `pulumi up` to the next. */
 export interface MachineRecords {
-    /** On platform `local`: the subnet offset of each node of `workerPools`, which determines its IP address. */
+    /** On platform `local`: each `workerPools` node's IP address, as an offset in the subnet (40 for 172.30.0.40). */
     readonly hosts: Readonly<Record<string, number>>;
-    /**
-     * How often each machine has been replaced through the config key `replace`, by machine name. A missing name means
-     * 0.
-     */
+    /** How many times the config key `replace` has replaced each machine, by name. A missing entry means 0. */
     readonly generations: Readonly<Record<string, number>>;
     /** On the `hosts` platform: each machine's address, host key and `identity` field from when it was added. */
     readonly machines?: Readonly<Record<string, string>>;

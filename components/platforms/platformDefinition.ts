@@ -20,15 +20,18 @@ export interface PlatformDefinition extends PlatformTraits {
      * machine.
      */
     readonly changes: (before: PlatformFacts, after: PlatformFacts, replaced: readonly string[]) => PlatformChanges;
-    /** Assigns subnet offsets (and so IP addresses) to nodes that have no fixed one. Nodes in `before` keep theirs. */
+    /**
+     * Assigns an IP address, as an offset into the subnet, to each node without a fixed address. Nodes listed in
+     * `before` keep their offsets.
+     */
     readonly assignHosts: (nodes: readonly string[], before: MachineRecords["hosts"]) => MachineRecords["hosts"];
-    /** Whether the platform provides a mirror directory with all software on its machines. @default false */
+    /** Whether each machine comes with a local mirror directory that holds all required software. @default false */
     readonly bringsMirror?: boolean;
     /** The extra software that a mirror must hold for this platform. @default none */
     readonly software?: (config: ClusterConfig) => PlatformSoftware;
     /**
-     * Creates the machines. They must depend on the Pulumi resource `data`, which is replaced when etcd is restored
-     * from a snapshot.
+     * Creates the machines. They must depend on the `data` argument, a marker resource that stands for the contents of
+     * etcd and is replaced when a snapshot is restored.
      */
     readonly create: (
         config: ClusterConfig,
@@ -42,11 +45,11 @@ export interface PlatformDefinition extends PlatformTraits {
 export interface PlatformSoftware {
     readonly architecture: Architecture;
     readonly images: readonly string[];
-    /** The extra files, one line each, in the format of `downloadLines`. */
+    /** The extra files to download. Each string describes one file, as formatted by `downloadLines`. */
     readonly downloads: readonly string[];
 }
 
-/** The machine settings that platforms save in the stack output `facts`, for the next `pulumi up` to compare with. */
+/** Machine settings that are saved in the stack output `facts`, so that the next `pulumi up` can detect changes. */
 export interface PlatformFacts {
     /** The address, host key and `identity` field of each machine, if the configuration lists the machines. */
     readonly machines?: Readonly<Record<string, string>>;
@@ -67,13 +70,13 @@ export interface PlatformChanges {
     readonly operatorKeys?: readonly string[];
     /** Changed config keys that cause the load balancer to be replaced. */
     readonly balancerKeys?: readonly string[];
-    /** Advice to print when a change of the endpoint is refused. @default create a second stack */
+    /** Advice in the error that rejects a changed `controlPlaneEndpoint`. The default suggests a second stack. */
     readonly endpointAdvice?: string;
-    /** The effects on the machines that are not replaced. */
+    /** What the changed settings do to machines that are updated in place rather than replaced. */
     readonly effects?: readonly Effect[];
 }
 
-/** Whether a recorded setting changed. A setting that the previous release did not record yet counts as unchanged. */
+/** Whether a saved setting changed. A setting that an older pulumi-kubeadm did not save counts as unchanged. */
 export function differs<Facts>(fact: keyof Facts, before: Facts, after: Facts): boolean {
     return before[fact] !== undefined && before[fact] !== after[fact];
 }

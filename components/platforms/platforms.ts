@@ -16,8 +16,8 @@ export function endpointForNodes(config: ClusterConfig): string {
 }
 
 /**
- * Creates the machines of the configured platform. They depend on the Pulumi resource `data`, which is replaced when
- * etcd is restored from a snapshot.
+ * Creates the machines of the configured platform. They depend on the `data` argument, a marker resource that stands
+ * for the contents of etcd and is replaced when a snapshot is restored.
  */
 export async function createPlatform(
     config: ClusterConfig,

@@ -16,7 +16,7 @@ export interface VirtualAddressArgs {
     readonly address: string;
     /** The load balancers or control planes. One of them holds the address at a time. */
     readonly machines: readonly Machine[];
-    /** Whether the address also serves applications. @default false */
+    /** Whether the virtual IP receives ingress traffic as well as API traffic. @default false */
     readonly hasIngress?: boolean;
     /** Proxy for installing packages. */
     readonly httpProxy?: HttpProxy | undefined;

@@ -6,13 +6,13 @@ main() {
   local records
   exec 7>"/run/pulumi-kubeadm-$POOL.rollout"
   flock --wait 60 7 ||
-    fail "another rollout of the pool $POOL is running" "a second \`pulumi up\` is running, or its computer lost the network" \
+    fail "another rollout of the pool $POOL is running" "a second \`pulumi up\` is running, or an earlier one lost its connection while holding the lock" \
       "wait for that update, or end the process that holds /run/pulumi-kubeadm-$POOL.rollout on this machine"
   wait_for_api
   apply_objects <<<'{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "pulumi-kubeadm-rollout", "namespace": "kube-system"}}'
   records=$(kubectl --namespace kube-system get configmap pulumi-kubeadm-rollout --output 'jsonpath={.data}')
   echo "locked $records"
-  # Writing fails once the connection is closed.
+  # Hold the lock until the SSH connection closes, which makes `echo` fail.
   while echo; do
     sleep 1
   done

@@ -9,10 +9,13 @@ import type { WorkerRecord } from "./rolloutPlan";
 const lock = new Script("components/workers/lock-rollout.sh", "kubectl.sh");
 const record = new Script("components/workers/record-rollout.sh", "kubectl.sh");
 const lockedPrefix = "locked ";
-/** Keeps a patch below Linux's limit of 128 KiB for one argument. */
+/** Keeps the JSON passed to `kubectl patch` below Linux's limit of 128 KiB per command-line argument. */
 const entriesPerPatch = 500;
 
-/** Locks a pool on the admin machine, and runs `work` with the pool's entries of the ConfigMap pulumi-kubeadm-rollout. */
+/**
+ * Runs `work` while holding the pool's rollout lock, a file lock on the admin machine. `work` receives the pool's
+ * progress, which is stored in the ConfigMap pulumi-kubeadm-rollout.
+ */
 export async function withProgress(
     pool: string,
     { admin: { connection }, adminKubeconfig }: Pick<NodeContext, "admin" | "adminKubeconfig">,
@@ -63,7 +66,7 @@ function formatRecord({ join, machine, node }: WorkerRecord): string {
     return `${join} ${machine} ${node}`;
 }
 
-/** Parses a pool's entries from the ConfigMap's `data`, which is JSON or empty. */
+/** Parses a pool's entries from the ConfigMap pulumi-kubeadm-rollout. `data` is JSON or an empty string. */
 export function parseRecords(data: string, pool: string): Map<string, WorkerRecord> {
     const entries = Object.entries(JSON.parse(data || "{}") as Record<string, string>);
     return new Map(

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Records the progress of a rollout. PATCH is a JSON merge patch.
+# Records a rollout's progress by applying PATCH, a JSON merge patch, to the ConfigMap pulumi-kubeadm-rollout.
 : "${PATCH:?}"
 
 main() {

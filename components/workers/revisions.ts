@@ -1,12 +1,15 @@
 /** Checksums of the scripts and settings that are applied to a worker. */
 export interface Revision {
-    /** Covers the software, the files and the certificate on the machine. */
+    /** Checksum of the machine's desired software, files and kubelet serving certificate. */
     readonly machine: string;
-    /** Covers the labels and taints of the Node object. */
+    /** Checksum of the Node object's desired labels and taints. */
     readonly node: string;
 }
 
-/** The input of a pool's `rollout` Command: one line for each revision, followed by the workers that should have it. */
+/**
+ * Formats the stdin of a pool's rollout resource. Workers with the same checksums share a line, such as
+ * "machine=CHECKSUM node=CHECKSUM worker-1 worker-2".
+ */
 export function formatRevisions(revisions: ReadonlyMap<string, Revision>): string {
     const groups = new Map<string, string[]>();
     for (const [name, { machine, node }] of revisions) {

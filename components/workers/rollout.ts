@@ -5,18 +5,18 @@ import type { Worker } from "./worker";
 
 export interface RolloutWorker {
     readonly name: string;
-    /** Undefined if the worker has not joined. */
+    /** The checksums to record once the worker is up to date. Undefined if the worker has not joined. */
     readonly desired: WorkerRecord | undefined;
     readonly isKnown: boolean;
     readonly scripts: Pick<Worker, "prepare" | "reconfigure" | "finish">;
 }
 
-/** The recorded progress of a pool. */
+/** The progress of a pool's rollout, as stored in the ConfigMap pulumi-kubeadm-rollout. */
 export interface Progress {
     readonly records: ReadonlyMap<string, WorkerRecord>;
-    /** Writes entries by worker name; null deletes one. */
+    /** Saves records to the rollout ConfigMap, keyed by worker name. A null value deletes that worker's record. */
     readonly save: (changes: Readonly<Record<string, WorkerRecord | null>>) => Promise<void>;
-    /** Aborts when the update ends or the pool's lock is lost. */
+    /** Fires when `pulumi up` ends, or when the SSH connection that holds the rollout lock is lost. */
     readonly signal: AbortSignal;
 }
 
@@ -32,7 +32,7 @@ interface Task extends RolloutWorker {
     readonly action: Action;
 }
 
-/** Updates the workers of a pool that are not at their desired revision. */
+/** A rolling update of one pool. It skips workers that already have the current scripts and settings. */
 export class Rollout {
     private readonly tasks: readonly Task[];
     private readonly done = new Set<string>();
@@ -54,7 +54,7 @@ export class Rollout {
         const { signal, maxUnavailable } = this.args;
         const apply = (task: Task): Promise<void> => this.attempt(task, () => this.apply(task));
         await this.recordStart();
-        // Nothing here restarts a running node, so a failure affects only its own worker.
+        // These tasks restart no running node, so the other workers can safely continue if one fails.
         await Promise.all([
             ...this.needing("add").map(apply),
             pLimit(maxUnavailable).map(this.needing("label"), apply),

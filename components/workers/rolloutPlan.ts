@@ -2,25 +2,28 @@ import type { Revision } from "./revisions";
 
 /** A worker's entry in the ConfigMap that records the progress of rollouts. */
 export interface WorkerRecord extends Revision {
-    /** Identifies one run of `kubeadm join`. An entry with another value is left over from an earlier node. */
+    /** Identifies the worker's run of `kubeadm join`, to detect records left by an earlier node of the same name. */
     readonly join: string;
 }
 
 /**
- * Saved instead of a checksum before a change begins. If the change is interrupted, the next rollout then updates the
- * worker even if the configuration was reverted.
+ * A placeholder that overwrites a worker's recorded checksum before a change begins. If the change is interrupted, the
+ * next rollout sees a mismatch and updates the worker, even if the user has reverted the configuration.
  */
 export const pending = "pending";
-/** Like `pending`, for a machine that may already be drained or half reconfigured. */
+/** A placeholder for a worker's checksum, recorded while the worker may be drained or partly reconfigured. */
 export const disrupted = "disrupted";
 
 /**
- * What a worker needs. `add`: its first configuration. `update`: a change that may disrupt its pods. `resume`: the rest
- * of such a change. `label`: only labels and taints.
+ * What the rollout does to a worker. `add` configures a new worker. `update` applies a change that may disrupt pods.
+ * `resume` finishes an interrupted update. `label` sets only labels and taints.
  */
 export type Action = "none" | "label" | "add" | "update" | "resume";
 
-/** `isKnown` says whether the worker was a node after the last completed `pulumi up`. */
+/**
+ * Decides what the rollout does to a worker. `isKnown` is true if the worker was already in the cluster at the end of
+ * the last completed `pulumi up`.
+ */
 export function actionFor(desired: WorkerRecord, recorded: WorkerRecord | undefined, isKnown: boolean): Action {
     if (recorded?.join !== desired.join) {
         return isKnown ? "update" : "add";

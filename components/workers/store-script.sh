@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Stores a script on the machine, so that later steps need to send only their own variables.
+# Stores a script on the machine, so that it can be run later without being sent over SSH again.
 : "${STORED_PATH:?}" "${STORED_TEXT:?}"
 
 main() {

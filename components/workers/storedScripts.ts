@@ -1,7 +1,7 @@
 /*
  * A worker's Commands `admit` (creates its bootstrap token) and `join` call scripts that are stored on the machines.
  * This keeps the Commands' inputs small, and independent of the settings and of this package's version. Keep the
- * scripts' paths and variables backward compatible: deleting an `admit` Command runs the call saved in the Pulumi
+ * scripts' paths and variables backward compatible: deleting an `admit` Command runs the command line saved in Pulumi's
  * state.
  */
 import * as pulumi from "@pulumi/pulumi";
@@ -21,7 +21,10 @@ const joinPath = "/var/lib/pulumi-kubeadm/steps/join";
 
 type Call = Pick<RemoteScriptArgs, "connection" | "script" | "values">;
 
-/** Stores admit.sh on the admin machine. Its kubeconfig lacks the client key, which each call supplies. */
+/**
+ * Stores admit.sh on the admin machine. The embedded kubeconfig omits the client key, which is passed in each time the
+ * script runs.
+ */
 export function storeAdmit(name: string, context: NodeContext, opts: pulumi.CustomResourceOptions): RemoteScript {
     const { admin, adminKubeconfig } = context;
     const text = pulumi.all([adminKubeconfig, clientKey(context)]).apply(([kubeconfig, key]) => {
@@ -42,7 +45,10 @@ export function storeAdmit(name: string, context: NodeContext, opts: pulumi.Cust
     );
 }
 
-/** Calls the stored admit.sh. It waits for the file, because the same update may be replacing the admin machine. */
+/**
+ * Builds the command that runs the stored admit.sh. The command first waits for the script to exist, because the same
+ * `pulumi up` may be replacing the admin machine.
+ */
 export function admitCall(args: NodeArgs, token: pulumi.Output<string>): Call {
     const values = Object.entries(admitValues(args, token)).filter(([name]) => name !== "KUBECONFIG_TEXT");
     return call(`until [[ -e ${admitPath} ]] || ((SECONDS > 300)); do sleep 1; done\nsource ${admitPath}\n`, {
@@ -51,7 +57,10 @@ export function admitCall(args: NodeArgs, token: pulumi.Output<string>): Call {
     });
 }
 
-/** Stores join.sh on a worker. Its JoinConfiguration lacks the token and the CA hash, which the call supplies. */
+/**
+ * Stores join.sh on a worker. The embedded JoinConfiguration omits the bootstrap token and the CA hash, which are
+ * passed in when the script runs.
+ */
 export function storeJoin(args: NodeArgs): RemoteRun {
     const text = pulumi
         .output({ ...joinValues(args, pulumi.output("")), CONFIG: joinDocument(args) })

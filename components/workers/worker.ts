@@ -27,7 +27,10 @@ export interface WorkerRuntime {
     readonly now: string;
 }
 
-/** A worker node. Its three Commands run once per machine; the pool's rollout makes all later changes. */
+/**
+ * A worker node. Its three Pulumi Command resources (`prepare`, `admit` and `join`) run once per machine. All later
+ * changes are applied by the pool's rollout.
+ */
 export class Worker {
     readonly prepared: ProgramStep;
     private readonly identity: pulumi.Output<WorkerIdentity>;
@@ -49,8 +52,8 @@ export class Worker {
             {
                 server: runtime.server,
                 triggers: [machine.identity],
-                // This timestamp changes on every `pulumi up` until one completes with this machine. The step therefore
-                // reruns, and a failed join is retried with the current settings.
+                // This timestamp changes on every `pulumi up` until one succeeds with this machine in the cluster. Each
+                // change reruns `prepare`, so a failed join is retried with the current settings.
                 stdin: admission.since,
                 reads: [this.identity, machine.connection, machine.address, context.endpoint],
                 run: (signal) => runtime.slots(() => this.prepare(signal)).then(() => ""),
@@ -59,7 +62,10 @@ export class Worker {
         );
     }
 
-    /** Declares the Commands that create the bootstrap token and run `kubeadm join`. Returns the latter. */
+    /**
+     * Declares two Command resources: `admit` creates the bootstrap token, and `join` runs `kubeadm join`. Returns the
+     * `join` resource.
+     */
     join({ removalMarker, dependsOn }: Omit<JoinArgs, "settlesAfter">): RemoteScript {
         const { args, parent, token, prepared } = this;
         const { identity, surges = false } = args.machine;
@@ -116,14 +122,15 @@ export class Worker {
                 logProgress(line, this.parent);
             }
         };
-        // Retry SSH less for an existing machine: it is not booting, and if it is down it delays its whole pool.
+        // Use fewer SSH attempts for an existing machine. There is no boot to wait for, and retrying a machine that is
+        // down would delay the whole pool.
         const attempts = (await this.isNew()) ? {} : { dialErrorLimit: 6 };
         for (const run of runs) {
             await runRemotely({ ...run, connection: { ...run.connection, ...attempts } }, { signal, onLine });
         }
     }
 
-    /** Whether no completed `pulumi up` has included this machine. */
+    /** Whether this machine was added after the last completed `pulumi up`. */
     private async isNew(): Promise<boolean> {
         return (await resolveOutputs(this.args.admission.since)) === this.runtime.now;
     }

@@ -22,7 +22,7 @@ export interface WorkerPoolArgs extends WorkerRuntime {
     readonly context: NodeContext;
 }
 
-/** The resource IDs of a worker's Commands. Replacing one of them makes the rollout reconcile that worker. */
+/** The IDs of a worker's `prepare` and `join` resources. If either changes, the rollout reconfigures the worker. */
 interface CommandIds {
     readonly prepare: string;
     readonly join: string;
@@ -31,7 +31,7 @@ interface CommandIds {
 /** The workers of one pool, and the rollout that changes them (ADR 32). */
 export class WorkerPool extends pulumi.ComponentResource {
     readonly workers: readonly Worker[];
-    /** The `join` Command of each worker, by name. Filled by `join`. */
+    /** The resource that runs `kubeadm join` on each worker, by worker name. Empty until `join()` is called. */
     readonly joins = new Map<string, RemoteScript>();
 
     constructor(
@@ -44,7 +44,10 @@ export class WorkerPool extends pulumi.ComponentResource {
         this.workers = args.nodes.map((node) => new Worker(node, args, this));
     }
 
-    /** Declares the workers' join steps and the rollout. Returns the rollout, after which all workers are Ready. */
+    /**
+     * Declares the resources that join the workers, and returns the pool's rollout resource. Once the rollout has
+     * finished, all workers are Ready.
+     */
     join({ settlesAfter, ...args }: JoinArgs): ProgramStep {
         const ids = Promise.all(
             this.workers.map((worker) => {
@@ -60,7 +63,8 @@ export class WorkerPool extends pulumi.ComponentResource {
                 server: this.args.server,
                 stdin: revisions.apply((all) => formatRevisions(new Map(Object.entries(all)))),
                 // Wait for the joins through `ids`: with `dependsOn`, one failed join would skip the whole rollout. The
-                // trigger is formatted like a resource ID, so that `npm run review` ignores its suffix.
+                // trigger imitates a resource ID (a name plus 8 hex digits), because `npm run review` ignores those
+                // digits.
                 triggers: [pulumi.output(ids).apply((all) => `${this.name}-rollout${checksum(all).slice(0, 8)}`)],
                 run: async (signal) => {
                     await this.rollOut(await ids, await resolveKnown(revisions), signal);
@@ -99,7 +103,10 @@ export class WorkerPool extends pulumi.ComponentResource {
     }
 }
 
-/** Resolves to undefined if the join failed or was skipped. In a preview, the IDs may be unknown. */
+/**
+ * Waits for a worker to join, then returns the IDs of its `prepare` and `join` resources, or undefined if the join
+ * failed or was skipped. In a preview, the IDs may be unknown.
+ */
 async function idsAfterJoin(worker: Worker, join: RemoteScript): Promise<CommandIds | undefined> {
     if (!pulumi.runtime.isDryRun()) {
         if (!(await succeeds(join))) {
@@ -110,7 +117,7 @@ async function idsAfterJoin(worker: Worker, join: RemoteScript): Promise<Command
     return (await resolveOutputs({ prepare: worker.prepared.id, join: join.id })) as CommandIds;
 }
 
-/** The revision of each worker, by name. It is computed once for all workers that have the same settings. */
+/** Checksums of each worker's scripts and settings, by name. Workers with identical settings share one result. */
 function revisionsOf(nodes: readonly NodeArgs[]): Record<string, pulumi.Output<Revision>> {
     const bySettings = new Map<string, pulumi.Output<Revision>>();
     return Object.fromEntries(

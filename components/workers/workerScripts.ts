@@ -10,7 +10,7 @@ import { drainValues, membershipValues, podNetworkValues, prepareValues, settleV
 import { sysctlScripts } from "../node/sysctls";
 import type { Revision } from "./revisions";
 
-/** Checks the machine and installs its software. On a running node it only downloads. */
+/** Checks the machine and installs the node software. On a running node, the software is only downloaded. */
 export function prepareRun(args: NodeArgs): RemoteRun {
     const values = { ...prepareValues(args), ...podNetworkValues(args) };
     return { ...onMachine(args), script: prepareScript(args), values, limitSeconds: 900 };
@@ -26,7 +26,7 @@ export function sysctlRuns({ machine, context }: NodeArgs): RemoteRun[] {
     }));
 }
 
-/** Drains the node if its new versions require that, then reconfigures the machine. */
+/** Drains the node if a software upgrade requires it, then reconfigures the machine. */
 export function reconfigureRuns(args: NodeArgs): RemoteRun[] {
     return [
         { connection: args.context.admin.connection, script: drain, values: drainValues(args), limitSeconds: 3000 },
@@ -34,7 +34,7 @@ export function reconfigureRuns(args: NodeArgs): RemoteRun[] {
     ];
 }
 
-/** Sets labels and taints, waits until the node is Ready, uncordons it and revokes its token. */
+/** Sets labels and taints, waits until the node is Ready, uncordons it and revokes its bootstrap token. */
 export function membershipRun(args: NodeArgs, token: pulumi.Output<string>): RemoteRun {
     const values = membershipValues(args, token);
     return { connection: args.context.admin.connection, script: membership, values, limitSeconds: 900 };

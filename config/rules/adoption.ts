@@ -1,15 +1,15 @@
 import type { ClusterConfig } from "../clusterConfig";
 
-/** Checks what `adoption` requires of the other keys. */
+/** Rejects settings that cannot be combined with `adoption` (taking over an existing cluster). */
 export function adoptionRules(config: ClusterConfig): string[] {
     if (config.adoption === undefined) {
         return [];
     }
     if (config.platform !== "hosts" || config.etcd !== "stacked") {
-        return ["adoption: only a cluster with platform: hosts and etcd: stacked can be adopted; remove the key"];
+        return ["adoption: only a cluster with platform: hosts and etcd: stacked can be adopted; unset adoption"];
     }
     const actions = { restoreFrom: config.restoreFrom, rotation: config.rotation, replace: config.replace[0] };
     return Object.entries(config.adoption === "observe" ? actions : {})
         .filter(([, value]) => value !== undefined)
-        .map(([key]) => `${key}: is not possible with adoption: observe; remove it until the cluster is managed`);
+        .map(([key]) => `${key}: is not possible with adoption: observe; remove it until you set adoption: manage`);
 }

@@ -21,7 +21,8 @@ function problems(key: string, { autoscaling, labels }: WorkerPool, platform: st
             : [`${key}: autoscaling: platform ${platform} does not support autoscaling; use count`]),
         ...(max === 0 ? [`${key}: autoscaling: max: 0 allows no instances; use 1 or more, or remove the pool`] : []),
         ...(min > max ? [`${key}: autoscaling: min ${min} is more than max ${max}`] : []),
-        // Reject labels in Kubernetes' reserved domains, even topology labels: each instance sets those itself.
+        // Reject labels in Kubernetes' reserved domains. This includes topology labels, because each instance sets its
+        // own.
         ...Object.keys(labels)
             .filter(isReservedLabel)
             .map(

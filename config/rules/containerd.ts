@@ -24,8 +24,8 @@ const keys = [
 ];
 
 /**
- * The plugins that can be configured: those that `containerd config default` lists, plus the snapshotters that need
- * file system tools.
+ * The plugins that can be configured: those that `containerd config default` lists, plus the snapshotters that work
+ * only if extra file system tools are installed.
  */
 const plugins = [
     "cri.v1.images",
@@ -65,19 +65,19 @@ const plugins = [
 /** Settings that the user must not set, by TOML path, each with its error message. */
 const own: Readonly<Record<string, string>> = {
     version: "is always 3 and is set automatically; leave it out",
-    imports: "is set automatically; write the settings inline instead of importing files",
+    imports: "is set automatically; put your settings directly in this TOML instead of importing files",
     root: "is the directory in which nodes expect container data; leave it out",
-    state: "is the directory in which nodes expect container data; leave it out",
+    state: "is the directory in which nodes expect runtime state; leave it out",
     grpc: 'is deprecated; use plugins."io.containerd.server.v1.grpc"',
     metrics: 'is deprecated; use plugins."io.containerd.server.v1.metrics"',
     ttrpc: 'is deprecated; use plugins."io.containerd.server.v1.ttrpc"',
     "plugins.io.containerd.server.v1.grpc.address": "is the socket that the kubelet connects to; leave it out",
     "plugins.io.containerd.cri.v1.images.registry": "is controlled by the key registryMirrors; set that key instead",
     "plugins.io.containerd.cri.v1.images.pinned_images.sandbox":
-        "must be the pause image that kubeadm expects; leave it out",
+        "is set automatically to the pause image that kubeadm expects; leave it out",
     "plugins.io.containerd.cri.v1.runtime.cni": "is managed by the pod network; leave it out",
     "plugins.io.containerd.cri.v1.runtime.containerd.runtimes.runc.options.SystemdCgroup":
-        "must match the cgroup driver of the kubelet; leave it out",
+        "is set automatically to match the kubelet; leave it out",
 };
 
 /**
@@ -155,7 +155,7 @@ function changedPaths(table: object, required: Readonly<Record<string, unknown>>
 
 /** The line number of a TOML parser error. Syntax errors have `location`; semantic errors have `line`. */
 function lineOf(error: unknown): string {
-    // The cast follows the TOML parser's documentation of its errors.
+    // The TOML parser documents these fields on the errors that it throws.
     const { line, location } = error as { line?: number; location?: { start: { line: number } } };
     return String(line ?? location?.start.line);
 }

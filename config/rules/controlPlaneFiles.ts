@@ -13,10 +13,10 @@ export function controlPlaneFileRules({ controlPlaneFiles, extraVolumes }: Clust
     return [
         ...(files.length === 0 ? [] : hiding).map(
             (pod) =>
-                `extraVolumes: ${pod}: ${filesVolume} in ${filesFolder} is reserved for controlPlaneFiles; use another name and mountPath`,
+                `extraVolumes: ${pod}: ${filesVolume} and ${filesFolder} are reserved for controlPlaneFiles; use another name and mountPath`,
         ),
         ...files
             .filter((name) => !/^\w[\w.-]*$/.test(name))
-            .map((name) => `controlPlaneFiles: "${name}" is not a valid file name; for example audit-policy.yaml`),
+            .map((name) => `controlPlaneFiles: "${name}" is not a valid file name; use a name like audit-policy.yaml`),
     ];
 }

@@ -21,7 +21,7 @@ export function customNameRules(config: ClusterConfig, platform: PlatformTraits)
         const subject = `nodes: ${machine}: name: ${JSON.stringify(name)}`;
         if (platform.surges) {
             return [
-                `${subject} cannot be used on platform ${config.platform}, where a node and its replacement run together under generated names; leave it out`,
+                `${subject} cannot be used on platform ${config.platform}, where a node and its replacement briefly coexist and so need generated names; leave it out`,
             ];
         }
         if (!isDnsSubdomain(name) || name.length > lengthLimit) {

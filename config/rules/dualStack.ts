@@ -10,7 +10,7 @@ const unusableRanges = ["loopback", "linkLocal", "multicast", "unspecified", "ip
 
 /** Validates the IPv6 parts of the pod and Service subnets. */
 export function dualStackRules(config: ClusterConfig, platform: PlatformTraits): string[] {
-    // `subnetRules` reports a value that does not begin with IPv4.
+    // Skip these checks if a subnet lists an IPv6 CIDR first; `subnetRules` reports that error.
     if (subnetKeys.some((key) => ipv4Part(config[key]).includes(":"))) {
         return [];
     }
@@ -46,7 +46,7 @@ export function ipv6AddressProblem(config: ClusterConfig, address: string | unde
         return "is required for a node of a dual-stack cluster; for example fd00::11";
     }
     if (!IPv6.isValid(address) || address.includes("%") || unusableRanges.includes(IPv6.parse(address).range())) {
-        return `"${address}" is not a global or unique local IPv6 address without a prefix length; for example fd00::11`;
+        return `"${address}" is not a global or unique local IPv6 address; use one like fd00::11, with no prefix length`;
     }
     const [key] = overlappingIpv6(config, `${address}/128`);
     return key && `${address} lies in ${key} ${config[key]}; choose subnets that do not overlap`;
@@ -58,7 +58,7 @@ function subnetProblem(config: ClusterConfig, key: SubnetKey, platform: Platform
         return undefined;
     }
     if (!IPv6.isValidCIDR(cidr) || cidr.includes("%")) {
-        return `"${cidr}" is not one IPv6 CIDR; for example ${ipv4Part(config[key])},${examples[key]}`;
+        return `"${cidr}" is not one IPv6 CIDR; use a pair like ${ipv4Part(config[key])},${examples[key]}`;
     }
     const [address, prefix] = IPv6.parseCIDR(cidr);
     if (unusableRanges.includes(address.range())) {

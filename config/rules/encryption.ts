@@ -2,8 +2,8 @@ import type { ClusterConfig } from "../clusterConfig";
 import { encryptionFlags } from "../encryption";
 
 /**
- * The highest allowed `encryptionKeyVersion`, since API servers must load all earlier keys too. It allows 19 years of
- * weekly rotation.
+ * The highest allowed `encryptionKeyVersion`. There is a limit because API servers must also load every earlier key.
+ * 1000 is enough for 19 years of weekly rotation.
  */
 const highest = 1000;
 

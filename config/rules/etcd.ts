@@ -7,7 +7,7 @@ export function etcdNames({ etcd, etcdNodes }: Pick<ClusterConfig, "etcd" | "etc
     return etcd === "stacked" ? [] : Array.from({ length: etcdNodes }, (_, index) => `etcd-${String(index + 1)}`);
 }
 
-/** Validates external etcd: the member count, and no static pod patches for etcd. */
+/** For external etcd, checks the member count and rejects patches that target the etcd static pod. */
 export function etcdRules({ etcd, etcdNodes, patches }: ClusterConfig): string[] {
     if (etcd === "stacked") {
         return [];

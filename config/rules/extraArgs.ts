@@ -32,7 +32,7 @@ const removedFlags: readonly { key: ExtraArgsKey; flag: RegExp; since: number; i
         key: "etcdExtraArgs",
         flag: /^experimental-/,
         since: 37,
-        instead: "use the flag without experimental-, or feature-gates",
+        instead: "drop the experimental- prefix, or use the feature-gates flag instead",
     },
 ];
 

@@ -19,16 +19,16 @@ const managedKubeletFields: Readonly<Record<string, string>> = {
     apiVersion: "is set automatically; leave it out",
     cgroupDriver: "must be systemd, to match containerd; leave it out",
     clusterDomain: "is controlled by the key dnsDomain; set that key instead",
-    containerRuntimeEndpoint: "must be the containerd socket; leave it out",
+    containerRuntimeEndpoint: "is set automatically to the containerd socket; leave it out",
     failCgroupV1: "is controlled by the key allowCgroupV1; set that key instead",
-    healthzPort: "must be the port on which kubeadm checks kubelet health; leave it out",
+    healthzPort: "is fixed, since kubeadm checks kubelet health on the default port; leave it out",
     kind: "is set automatically; leave it out",
-    port: "must be the port that firewall rules and health checks expect; leave it out",
+    port: "is fixed, since firewall rules and health checks use the default port; leave it out",
     registerNode: "must stay true for nodes to join; leave it out",
     registerWithTaints: "cannot be set here; set controlPlaneTaints, workerTaints or the taints of a pool",
     serverTLSBootstrap:
         "makes kubelets wait for certificates that nothing approves, so logs and exec fail on every node; leave it out",
-    staticPodPath: "must be the folder in which kubeadm writes the control plane manifests; leave it out",
+    staticPodPath: "is fixed, since kubeadm writes its manifests to the default folder; leave it out",
 };
 
 /** KubeProxyConfiguration fields that the user must not set. Nested fields are written with dots. */
@@ -44,7 +44,7 @@ const managedKubeProxyFields: Readonly<Record<string, string>> = {
 
 /** The schema of a component's configuration file. */
 interface Component {
-    /** The Kubernetes `kind` of the file. */
+    /** The `kind` of the configuration file, such as KubeletConfiguration. */
     readonly kind: string;
     readonly table: "kubelet" | "kubeProxy";
     /** Fields that the user must not set, each with its error message. */
@@ -87,8 +87,7 @@ export function kubeletRules(config: ClusterConfig): string[] {
         ...Object.entries(config.workerPools).flatMap(([pool, settings]) =>
             [
                 ...fieldProblems(settings.kubelet, kubelet, version),
-                // For an autoscaling pool, skip the rules about shutdownGracePeriod, which has a different default
-                // there.
+                // Autoscaling pools have a different default for shutdownGracePeriod, so skip the rules that read it.
                 ...combined([config.kubelet, settings.kubelet], settings.autoscaling && "shutdownGracePeriod").filter(
                     (problem) => !shared.includes(problem),
                 ),

@@ -110,5 +110,5 @@ function quotaProblem(values: readonly string[]): string | undefined {
     const wrong = values.find((value) => goInteger(value) > 0 && goInteger(value) < smallest);
     return wrong === undefined
         ? undefined
-        : `: ${wrong} bytes is too small: etcd rejects writes when full; use ${smallest} or more: 8 GiB is 8589934592`;
+        : `: ${wrong} bytes is too small: a full etcd rejects writes; use ${smallest} or more (8 GiB is 8589934592)`;
 }

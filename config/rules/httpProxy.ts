@@ -2,8 +2,8 @@ import type { ClusterConfig } from "../clusterConfig";
 import { autoscalingPools } from "../pools";
 
 /**
- * Rejects a proxy with autoscaling pools: their instances call AWS directly, and user data must not hold proxy
- * credentials.
+ * `httpProxy` cannot be combined with autoscaling pools: the instances call AWS APIs directly, and their user data must
+ * not contain proxy credentials.
  */
 export function httpProxyRules(config: ClusterConfig): string[] {
     return config.httpProxy === undefined || autoscalingPools(config).length === 0

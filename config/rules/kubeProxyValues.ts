@@ -50,7 +50,7 @@ function nodePortProblem(value: Json, version: string): string | undefined {
         compareVersions(version, "1.37") >= 0
             ? textThat(
                   (text) => isCidr(text) || /^(primary|localhost|all)$/.test(text),
-                  "is not a CIDR, primary, localhost or all",
+                  "is not a CIDR or one of the keywords primary, localhost and all",
               )
             : textThat(
                   (text) => isCidr(text) || (text === "primary" && isList(value) && value.length === 1),

@@ -53,7 +53,7 @@ function managedProblem(managed: Managed | undefined, values: readonly string[])
 }
 
 function required(value: string | boolean, ...equivalents: readonly string[]): Managed {
-    return [`differs from ${String(value)}, which the cluster depends on; leave the flag out`, value, ...equivalents];
+    return [`differs from ${String(value)}, the value the cluster needs; leave the flag out`, value, ...equivalents];
 }
 
 function controlledBy(key: string, value?: string | boolean): Managed {
@@ -107,7 +107,7 @@ function machineFlags({ platform, hosts, nodes, awsAddons }: ClusterConfig, node
             platform === "aws" ? undefined : (nodes[node ?? ""]?.name ?? node),
         ),
         "node-ip": [
-            "conflicts with the machine's address, which is set automatically; leave the flag out",
+            "conflicts with the automatic value, which is the machine's address; leave the flag out",
             hosts[node ?? ""]?.address,
         ],
         ...(node === undefined ? { "provider-id": shared } : {}),

@@ -71,7 +71,7 @@ const sizeRules: Readonly<Record<SubnetKey, (config: ClusterConfig, platform: Pl
         const { nodes, surging } = peakNodeCount(config, platform);
         const mask = nodeMask(config);
         if (mask - prefix > 16) {
-            return [`is too large; Kubernetes gives every node a /${mask} and allows at most a /${mask - 16}`];
+            return [`is too large; with a /${mask} per node, the shortest prefix allowed is /${mask - 16}`];
         }
         const room = mask < prefix ? 0 : 2 ** (mask - prefix);
         const wanted = mask - Math.ceil(Math.log2(Math.max(nodes, 1)));
@@ -102,7 +102,8 @@ export function peakNodeCount(config: ClusterConfig, { surges }: PlatformTraits)
 }
 
 /**
- * Rejects `networkPolicies: enforced` with `cni: none`: the policy enforcer is installed as part of the pod network.
+ * `networkPolicies: enforced` cannot be combined with `cni: none`, because the NetworkPolicy controller is installed as
+ * part of the pod network.
  */
 export function policyRules({ cni, networkPolicies }: ClusterConfig): string[] {
     return cni === "none" && networkPolicies === "enforced"
@@ -133,7 +134,7 @@ function podRules(config: ClusterConfig): string[] {
         : kubelets.flatMap(([key, { maxPods }]) =>
               typeof maxPods === "number" && maxPods > limit
                   ? [
-                        `${key}: maxPods: ${maxPods} exceeds the addresses in each node's /${mask} of podSubnet; ` +
+                        `${key}: maxPods: ${maxPods} exceeds the IP capacity of each node's /${mask} of podSubnet; ` +
                             `use up to ${limit}, or a lower ${nodeMaskFlag(config)} in controllerManagerExtraArgs, which applies only to nodes that join afterwards`,
                     ]
                   : [],

@@ -75,7 +75,7 @@ export function nodeListRules(config: ClusterConfig, platform: PlatformTraits): 
             .filter((name) => controlPlanes.includes(name))
             .map(
                 (name) =>
-                    `withoutNodes: ${name} is a control plane, and an even number of control planes adds no fault tolerance; ` +
+                    `withoutNodes: ${name} is a control plane, and removing it would leave an even number of control planes; ` +
                     "add the node to the replace list to get a new machine, or lower controlPlaneNodes",
             ),
         ...listProblems(config, "replace", [...etcdNames(config), ...inFront]),

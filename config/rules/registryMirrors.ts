@@ -11,7 +11,7 @@ export function registryMirrorRules({ registryMirrors: mirrors }: ClusterConfig)
         ...(registry === defaultRegistry || isRegistry(registry)
             ? []
             : [
-                  `registryMirrors: "${registry}" is not a registry; give its host, for example docker.io, or ${defaultRegistry}`,
+                  `registryMirrors: "${registry}" is not a registry; use a host (such as docker.io) or ${defaultRegistry}`,
               ]),
         ...(urls.length === 0 ? [`registryMirrors: ${registry} has no URL; add one, or remove the entry`] : []),
         ...urls

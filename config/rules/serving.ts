@@ -8,7 +8,7 @@ import { boundsOf } from "../values/addressRanges";
 /** How many of HAProxy's connections the ingress ports must leave for the API. */
 const apiConnections = 2000;
 
-/** Flags that the Service, the probes and the load balancer rely on. */
+/** Traefik flags that the user must not set, because the Service, the probes and the load balancer rely on them. */
 const fixedFlags = /^(entrypoints\.(web|websecure|traefik)\.address|ping(\..*)?|configfile)$/i;
 
 export function ingressRules(config: ClusterConfig): string[] {
@@ -16,12 +16,12 @@ export function ingressRules(config: ClusterConfig): string[] {
     if (settings === undefined) {
         return config.traefik === undefined
             ? []
-            : ["traefik: has no effect without ingress: traefik; set that, or leave it out"];
+            : ["traefik: has no effect without ingress: traefik; enable ingress, or remove the traefik key"];
     }
     const { replicas = 1, flags, maxConnections } = settings;
     const capacity = ingressCapacity(config);
     return [
-        ...(capacity === 0 ? ["ingress: traefik needs a node without taints; add one, or remove a taint"] : []),
+        ...(capacity === 0 ? ["ingress: traefik needs a node without taints; add a node, or remove a taint"] : []),
         ...(capacity > 0 && replicas > capacity
             ? [`traefik: replicas: ${replicas} exceeds the number of nodes without taints; use 1 to ${capacity}`]
             : []),
@@ -46,12 +46,12 @@ function haproxyProblems(
     return [
         ...(needed > total
             ? [
-                  `traefik: maxConnections: ${perPort} on each of ports 80 and 443 leaves fewer than ${apiConnections} of HAProxy's ${total} connections for the API server; lower it, or set haproxy: {global: maxconn ${needed}}`,
+                  `traefik: maxConnections: ${perPort} on each of ports 80 and 443 leaves fewer than ${apiConnections} of HAProxy's ${total} connections for the API server; lower maxConnections, or set haproxy: {global: maxconn ${needed}}`,
               ]
             : []),
         ...taken.map(
             (line) =>
-                `haproxy: "${line.trim()}" is already in the configuration for ingress: traefik; remove one of the two`,
+                `haproxy: "${line.trim()}" is already in the configuration for ingress: traefik; remove your line`,
         ),
     ];
 }

@@ -38,7 +38,7 @@ export function bucketRules(config: ClusterConfig, { hasRolesOfAws = false }: Pl
         ],
         [
             writes && !isOwn && !hasRolesOfAws && region === undefined,
-            `etcdSnapshots: ${to ?? ""} needs an AWS region or the endpoint of another S3 service; add one of them`,
+            `etcdSnapshots: ${to ?? ""} needs an AWS region or the endpoint of another S3 service; set either field`,
         ],
         [
             ca !== undefined && endpoint?.startsWith("https:") !== true,

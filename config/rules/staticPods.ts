@@ -35,7 +35,7 @@ function proxyProblems(pod: string, variables: readonly string[], config: Cluste
     return proxy === undefined || variables.some((name) => /^no_proxy$/i.test(name))
         ? []
         : [
-              `extraEnvs: ${pod}: ${proxy} would send requests to nodes, pods and Services through the proxy; ` +
+              `extraEnvs: ${pod}: ${proxy} would also apply to traffic bound for nodes, pods and Services; ` +
                   `add NO_PROXY with ${direct} and the network of the nodes`,
           ];
 }

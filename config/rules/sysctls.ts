@@ -55,7 +55,7 @@ const setByKubeProxy: Readonly<Record<string, string>> = {
     "net.netfilter.nf_conntrack_tcp_timeout_established": "conntrack: {tcpEstablishedTimeout: 24h}",
 };
 
-/** Validates the names and values of kernel parameters, and rejects those that the cluster depends on. */
+/** Validates the names and values of kernel parameters, and rejects values that would break the cluster. */
 export function sysctlRules(config: ClusterConfig): string[] {
     const { sysctls = {}, kubeProxyMode } = config;
     return Object.entries(sysctls).flatMap(([name, value]) => {
@@ -110,7 +110,7 @@ function managedParameterProblem(name: string, value: string, kubeProxyMode: str
     }
     const field = setByKubeProxy[name];
     if (field !== undefined && kubeProxyMode !== "none") {
-        return ` is set by kube-proxy; set kubeProxy instead, for example {${field}}`;
+        return ` is set by kube-proxy; use the key kubeProxy instead, for example {${field}}`;
     }
     const minimum = least[name] ?? -Infinity;
     return Number(value) < minimum ? `: ${value} is too low for the cluster; use ${minimum} or more` : undefined;

@@ -21,7 +21,7 @@ export function versionRules({ kubernetesVersion }: Pick<ClusterConfig, "kuberne
     }
     return patch < firstPatch
         ? [
-              `kubernetesVersion: ${kubernetesVersion} may not finish kubeadm init behind a load balancer ` +
+              `kubernetesVersion: ${kubernetesVersion} can cause kubeadm init to fail behind a load balancer ` +
                   `(kubernetes/kubernetes#138449); use 1.${minor}.${firstPatch} or newer`,
           ]
         : [];

@@ -9,7 +9,7 @@ export const extraArgsKeys = [
 export type ExtraArgsKey = (typeof extraArgsKeys)[number];
 
 const byKubeadm = "is set by kubeadm for each node; leave it out";
-const probed = "must be the port that kubeadm's health probes use; leave it out";
+const probed = "must not change, as kubeadm's health probes use it; leave it out";
 const certificates = "names a certificate or key that kubeadm manages; leave it out";
 const etcdIdentity = "controls etcd membership, which is configured for each member automatically; leave it out";
 const autoTls = "would replace the certificates that kubeadm manages; leave it out";
@@ -32,7 +32,7 @@ export const ownFlags: Readonly<Record<ExtraArgsKey, Readonly<Record<string, str
     apiServerExtraArgs: {
         "advertise-address": byKubeadm,
         "allow-privileged": "must stay true for kube-proxy and the CNI; leave it out",
-        "anonymous-auth": "must stay true for the health checks of kubelet and load balancer; leave it out",
+        "anonymous-auth": "must stay true for kubelet probes and load balancer health checks; leave it out",
         "bind-address": "must stay 0.0.0.0 for the load balancer and the health checks; leave it out",
         "client-ca-file": certificates,
         "enable-bootstrap-token-auth": "must stay true for nodes to join; leave it out",
@@ -46,7 +46,7 @@ export const ownFlags: Readonly<Record<ExtraArgsKey, Readonly<Record<string, str
         "proxy-client-cert-file": certificates,
         "proxy-client-key-file": certificates,
         "requestheader-client-ca-file": certificates,
-        "secure-port": "must be the port that the load balancer forwards to; leave it out",
+        "secure-port": "must not change, as the load balancer forwards to this port; leave it out",
         "service-account-key-file": certificates,
         "service-account-signing-endpoint": "conflicts with the service account keys that kubeadm sets; leave it out",
         "service-account-signing-key-file": certificates,
@@ -84,7 +84,7 @@ export const ownFlags: Readonly<Record<ExtraArgsKey, Readonly<Record<string, str
         "cert-file": certificates,
         "client-cert-auth": "must stay true, or anyone on the network could read etcd's data; leave it out",
         "data-dir": byKubeadm,
-        "enable-grpc-gateway": "must stay true for npm run status to query etcd; leave it out",
+        "enable-grpc-gateway": "must stay true so `npm run status` can query etcd; leave it out",
         "force-new-cluster":
             "would make each member form a new single-member cluster whenever it starts; " +
             "leave it out, and use restoreFrom to recover from lost quorum",

@@ -13,7 +13,7 @@ export const containerdEndpoints = [
 
 const pki = "/etc/kubernetes/pki";
 
-/** The values of the flags in `ownFlags` that are the same on every node. */
+/** The required value of each flag in `ownFlags`. Omits flags whose value differs between nodes. */
 export function requiredFlags(config: ClusterConfig): Record<ExtraArgsKey, Readonly<Record<string, string | boolean>>> {
     const shared = {
         "client-ca-file": `${pki}/ca.crt`,
@@ -95,12 +95,15 @@ function kubeconfigFlags(path: string): Record<string, string> {
 }
 
 /**
- * For each field that this program or kubeadm manages, the values that the user may set because they change nothing. An
- * empty string means "not set" to Kubernetes.
+ * The allowed values of each field that this program or kubeadm manages. Only values that change nothing are allowed.
+ * Kubernetes treats an empty string as "not set".
  */
 export type RequiredFields = Readonly<Record<string, readonly Json[]>>;
 
-/** The values of the managed fields of the kubelet and kube-proxy. Nested fields are written with dots. */
+/**
+ * The allowed values of the kubelet and kube-proxy fields that users must not change. The keys are field paths, such as
+ * `authorization.mode`.
+ */
 export function requiredFields(config: ClusterConfig): Record<"kubelet" | "kubeProxy", RequiredFields> {
     return {
         kubelet: {

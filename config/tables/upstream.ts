@@ -13,7 +13,7 @@ export const tablesFolder = join(packageRoot, "config", "tables", "generated");
 type Tables = Record<ExtraArgsKey | "kubeletExtraArgs" | "kubelet" | "kubeProxy", Kind> &
     Record<"gates" | "etcdGates", `${"" | "locked-"}${boolean}`>;
 
-/** The lists of valid names. An entry of `gateDependencies` is "Gate:GateThatItNeeds". */
+/** The generated lists that `namesOf` can return. In `gateDependencies`, "A:B" means that feature gate A needs B. */
 export type NameList =
     | "admissionPlugins"
     | "cipherSuites"
@@ -23,14 +23,16 @@ export type NameList =
     | "gateDependencies"
     | "tlsVersions";
 
-/** Lines of space-separated names, by table and group. */
+/**
+ * The format of generated/1.N.json, for example `{gates: {true: ["GateA GateB"]}}`. Each string holds several names.
+ */
 type TableFile = Record<keyof Tables | "names", Record<string, string[]>>;
 
 const files = new Map<string, TableFile>();
 
 /** The flags, fields or feature gates of a Kubernetes version. Nested fields are written with dots. */
 export function tableOf<Name extends keyof Tables>(name: Name, version: string): ReadonlyMap<string, Tables[Name]> {
-    // The cast is safe: in the generated files, each group's name is a value of `Tables[Name]`.
+    // The cast is safe: the generated JSON groups names by type or default value, so each key is a `Tables[Name]`.
     const groups = Object.entries(fileOf(version)[name]) as [Tables[Name], string[]][];
     return new Map(groups.flatMap(([group, lines]) => wordsIn(lines).map((word) => [word, group] as const)));
 }
@@ -55,14 +57,17 @@ export function otherVersionProblem(table: keyof Tables, name: string, version: 
     return last === undefined ? undefined : ` was removed after Kubernetes ${last}; leave it out`;
 }
 
-/** The minors that have tables, oldest first. */
+/** The Kubernetes minor versions that have a file in config/tables/generated, oldest first. */
 export function minorsWithTables(): string[] {
     return readdirSync(tablesFolder)
         .flatMap((file) => /^[\d.]+(?=\.json$)/.exec(file) ?? [])
         .sort(compareVersions);
 }
 
-/** Loads the tables of a version. An unsupported version, which `versionRules` reports, gets the default's tables. */
+/**
+ * Loads generated/1.N.json for a Kubernetes version. If the version is unsupported, falls back to the default version;
+ * `versionRules` reports the error.
+ */
 function fileOf(version: string): TableFile {
     let file = files.get(version);
     if (file === undefined) {

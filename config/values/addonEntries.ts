@@ -109,15 +109,15 @@ function downloadPath(value: Json, kind: "chart" | "manifest"): string {
     const given = url(value);
     const shown = quoted(maskCredentials(given).replace(/\?.*/, "?…"));
     if (given.startsWith("oci://")) {
-        throw new Error(`${shown} is in an OCI registry; fetch it with helm pull, and set file instead`);
+        throw new Error(`${shown} is in an OCI registry; fetch it with helm pull, and set "file" instead of "url"`);
     }
     if (!/^https:\/\/\w[\w.-]*(:\d+)?(\/(?!\.\.?(\/|$))[\w.~+%=,@-]+)+$/.test(given)) {
         throw new Error(
-            `${shown} must be the https:// URL of a file, without credentials or a query; for other sources, set file instead`,
+            `${shown} must be the https:// URL of a file, without credentials or a query; for other sources, set "file" instead of "url"`,
         );
     }
     if (kind === "chart" && !/\.(tgz|tar\.gz)$/.test(given)) {
-        throw new Error(`${shown} is not a chart archive (.tgz); the repository's index.yaml lists URLs and digests`);
+        throw new Error(`${shown} is not a chart archive (.tgz); find its URL and digest in the repo's index.yaml`);
     }
     return given.slice("https://".length);
 }

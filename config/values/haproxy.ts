@@ -8,5 +8,5 @@ const places = ["global", "defaults", "frontend", "backend", "sections"] as cons
  */
 export type HaproxySettings = Readonly<Partial<Record<(typeof places)[number], string>>>;
 
-/** Parses a map of haproxy.cfg sections to extra lines. */
+/** Parses a map whose keys are haproxy.cfg sections and whose values are the lines to add. */
 export const haproxy: Reader<HaproxySettings> = (value) => textMap(mapWith("the valid sections are", places, value));

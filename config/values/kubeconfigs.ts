@@ -12,7 +12,9 @@ export interface NamedKubeconfig {
 
 const dnsLabel = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const dnsLabelRule = 'lower-case letters, digits and "-", with a letter or digit at both ends';
-/** The name is part of a certificate's common name, which has at most 64 characters. */
+/**
+ * A kubeconfig's name must be short: it is only one part of the certificate's CN, which is limited to 64 characters.
+ */
 const longestName = 32;
 const defaultDays = 365;
 /** The upper limit of `days`: the lifetime of a generated CA. */
@@ -43,7 +45,7 @@ function entry(value: Json): NamedKubeconfig {
 function roleName(value: Json): string {
     const role = word(value);
     if (!/^\w[\w.:-]*$/.test(role)) {
-        throw new Error(`${quoted(role)} is not the name of one ClusterRole, such as view, edit or admin`);
+        throw new Error(`${quoted(role)} is not the name of a single ClusterRole, such as view, edit or admin`);
     }
     return role;
 }
@@ -51,7 +53,7 @@ function roleName(value: Json): string {
 function namespaceList(value: Json): readonly string[] {
     const names = value === null || value === "" ? [] : textList(value);
     if (names.length === 0) {
-        throw new Error("the list is empty; name a namespace, or remove the field to grant the role in all of them");
+        throw new Error("the list is empty; name a namespace, or remove the field to grant the role cluster-wide");
     }
     const invalid = names.find((name) => !dnsLabel.test(name));
     if (invalid !== undefined) {

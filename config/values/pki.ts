@@ -14,7 +14,7 @@ export interface GivenPki {
     readonly frontProxyCa?: GivenAuthority | undefined;
     readonly etcdCa?: GivenAuthority | undefined;
     readonly serviceAccountKey?: string | undefined;
-    /** The keys that encrypt Secrets, from version 1 upwards, in base64. */
+    /** The base64 keys that encrypt Secrets in etcd, ordered by key version. The first is version 1. */
     readonly encryptionKeys?: readonly string[] | undefined;
 }
 
@@ -44,7 +44,7 @@ function fieldsOf(value: Json): Readonly<Record<string, Json>> {
         map = anyMap(value);
     } catch {
         throw new Error(
-            "the value is not a map; for example: cat ca.crt ca.key | npm run pulumi -- config set --secret --path pki.ca",
+            "the value is not a map; set each field separately, for example: cat ca.crt ca.key | npm run pulumi -- config set --secret --path pki.ca",
         );
     }
     const unknown = Object.keys(map).find((field) => !fields.includes(field));

@@ -111,8 +111,8 @@ export const textMap = mapOf(text);
 export const labelMap = mapOf((value) => (value === null ? "" : text(value)));
 
 /**
- * Flags whose value is a comma-separated list. Spaces are stripped from these values, because Kubernetes would treat
- * them as part of a name.
+ * Flags whose value is a comma-separated list. Spaces are stripped from these values, because Kubernetes would read
+ * "Node, RBAC" as "Node" and " RBAC".
  */
 const nameListFlags = [
     "authorization-mode",
@@ -139,7 +139,7 @@ export const extraArgs: Reader<ExtraArgs> = (value) => {
     );
 };
 
-/** Parses a map of environment variables, or kubeadm's list of {name, value}, in which the last entry of a name wins. */
+/** Parses environment variables from a map or from kubeadm's list of {name, value}. The last duplicate wins. */
 export const envMap: Reader<Readonly<Record<string, string>>> = (value) =>
     isList(value)
         ? mapOf((each) => text(isList(each) ? (each.at(-1) ?? "") : each))(byName("a variable has", value))
@@ -192,7 +192,7 @@ export function mapOf<T>(read: Reader<T>): Reader<Readonly<Record<string, T>>> {
     };
 }
 
-/** An error that carries several problems of one value. */
+/** Holds several error messages about one config value. */
 class ValueErrors extends Error {
     constructor(readonly problems: readonly string[]) {
         super(problems.join("; "));

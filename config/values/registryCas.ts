@@ -5,8 +5,8 @@ import { host, type Json, mapOf, type Reader, text } from "./readers";
 export type RegistryCas = Readonly<Record<string, string>>;
 
 /**
- * Parses a map of hosts to PEM certificates. Accepts any line endings and indentation, and drops all text outside the
- * certificates.
+ * Parses a map of the form {host: PEM certificates}. Accepts any line endings and indentation, and drops all text
+ * outside the certificates.
  */
 export const registryCas: Reader<RegistryCas> = (value) =>
     Object.fromEntries(Object.entries(mapOf(certificates)(value)).map(([name, pem]) => [host(name), pem]));

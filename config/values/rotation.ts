@@ -2,7 +2,7 @@ import { mapWith, oneOf, readItem, type Reader, wholeNumber } from "./readers";
 
 export const phases = ["trust", "sign", "finish"] as const;
 
-/** A phase of the rotation from the keys of `version - 1` to those of `version`. */
+/** The state of a CA and key rotation: the key version to rotate to, and the current phase. */
 export interface Rotation {
     readonly version: number;
     readonly phase: (typeof phases)[number];

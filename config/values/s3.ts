@@ -10,7 +10,7 @@ export interface S3Location {
 
 /** The S3 service that hosts a bucket. */
 export interface S3Server {
-    /** Scheme, host and port. @default AWS */
+    /** The server's URL, such as https://s3.example.com:9000. @default AWS */
     readonly endpoint?: string;
     /** The bucket's region. @default the cluster's AWS region, or us-east-1 if `endpoint` is set */
     readonly region?: string;

@@ -2,8 +2,8 @@ import { IPv6 } from "ipaddr.js";
 import { type Json, textList, word } from "./readers";
 
 /**
- * Parses one CIDR, or several as a list or separated by commas, into "IPv4,IPv6". Each keeps its spelling, which must
- * match the kubeadm-config of an adopted cluster.
+ * Parses a CIDR or a list of CIDRs into one comma-separated string. The CIDRs are not normalized, because when an
+ * existing cluster is adopted they must match its kubeadm-config exactly.
  */
 export function subnets(value: Json): string {
     return textList(typeof value === "object" ? value : word(value))

@@ -17,5 +17,5 @@ export function isGlob(name: string): boolean {
     return /[*?[]/.test(name);
 }
 
-/** Added to `sysctls` in a dual-stack cluster. */
+/** The kernel parameter that is added to the user's `sysctls` if the cluster is dual-stack. */
 export const ipv6Forwarding = { "net.ipv6.conf.all.forwarding": "1" };

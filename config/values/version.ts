@@ -1,4 +1,4 @@
-/** Strips whitespace and the "v" with which Kubernetes writes its versions. */
+/** Strips whitespace and a leading "v": "v1.37.1" becomes "1.37.1". */
 export function bareVersion(version: string): string {
     return version.trim().replace(/^v(?=\d)/, "");
 }

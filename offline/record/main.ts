@@ -1,5 +1,5 @@
-// Run by add-kubernetes.sh. Adds a version to base/kubernetes.ts and the docs. Prints its etcd and CoreDNS versions,
-// for the file modules/kubernetes-VERSION/parts.
+// Run by add-kubernetes.sh. Adds a Kubernetes version to base/kubernetes.ts and the docs. Prints the matching etcd and
+// CoreDNS versions, which go into the file modules/kubernetes-VERSION/parts.
 import { readFileSync, writeFileSync } from "node:fs";
 import { defaultKubernetes, findMinor, kubernetesMinors, minorOf } from "../../base/kubernetes";
 import { messageOf } from "../../config/values/readers";

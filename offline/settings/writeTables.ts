@@ -8,7 +8,7 @@ import { tablesFolder } from "../../config/tables/upstream";
 const [built = "", programs = ""] = process.argv.slice(2);
 const previous = `1.${Number(built.split(".")[1]) - 1}`;
 const differences = join(__dirname, `${previous}.txt`);
-/** Flags with which a component prints something and exits. */
+/** Flags that only make a component write some output and exit, such as --help. */
 const notSettings = /ExtraArgs \w+ (help|version|write-config-to)$/;
 
 write(built, entriesOf(built));
@@ -29,7 +29,7 @@ function withDifferences(entries: readonly string[], lines: readonly string[]): 
     return [...entries.filter((entry) => !removed.some((name) => entry.endsWith(` ${name}`))), ...marked("+")];
 }
 
-/** Groups the entries, with several names on a line. */
+/** Writes MINOR.json. Each entry is a string "SECTION GROUP NAME"; the file lists the names by section and group. */
 function write(minor: string, entries: readonly string[]): void {
     const tables: Record<string, Record<string, string[]>> = {};
     for (const entry of [...new Set(entries)].sort()) {

@@ -25,7 +25,7 @@ export interface Candidate {
     /** The remote `origin`, or else the first remote. */
     readonly remote: { readonly name: string; readonly url: string } | undefined;
     readonly tracked: readonly string[];
-    /** Files and folders that package.json names: `main`, `types` and `files`. */
+    /** The paths listed in the `main`, `types` and `files` fields of package.json. */
     readonly promised: readonly string[];
     /** The e2e scenarios that have not passed with the current source files. */
     readonly untested: readonly string[];

@@ -20,7 +20,7 @@ export function changelogProblems(changelog: string, { version, today }: { versi
         return [`"## Unreleased" has entries; ${repair}`];
     }
     if (first === undefined || first !== own[0]) {
-        return [`the first section is not ${version}; put the changes at the top, under ${wanted}`];
+        return [`the top section is not for ${version}; put the changes at the top, under ${wanted}`];
     }
     return [
         ...(own.length > 1 ? [`${version} has ${own.length} sections; merge them`] : []),

@@ -9,7 +9,7 @@ import { publishCommands } from "./publishCommands";
 import { releaseProblems } from "./releaseProblems";
 import { buildTarball, installAndLoad, sourceFiles } from "./tarball";
 
-const usage = `npm run release takes no arguments. It checks the version of package.json, writes its tarball and notes to dist/,
+const usage = `npm run release takes no arguments. It checks the version in package.json, writes the tarball and notes to dist/,
 and prints the commands that publish them. See docs/releasing.md.`;
 
 function main([argument]: readonly string[]): void {

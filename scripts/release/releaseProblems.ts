@@ -18,7 +18,7 @@ export function releaseProblems(candidate: Candidate, packed: readonly string[])
         ...contentProblems(candidate, packed),
         ...problemFor(
             candidate.untested,
-            (names) => `scenarios: not passed on this tree: ${names}; run npm run test:day2 -- --all`,
+            (names) => `scenarios: not yet passed on the current code: ${names}; run npm run test:day2 -- --all`,
         ),
     ];
 }

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { RunError } from "@pulumi/pulumi";
 
-/** Returns a command's stdout. If the command fails, throws `failure` followed by the command's stderr. */
+/** Returns a command's stdout. If the command fails, throws an error that contains `failure` and the stderr text. */
 export function run(
     [file, ...args]: readonly [string, ...string[]],
     { failure, folder }: { failure: string; folder?: string },

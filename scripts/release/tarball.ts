@@ -36,9 +36,7 @@ export function sourceFiles(checkout: string): string[] {
     return npmPack(checkout, "--dry-run").files.map(({ path }) => path);
 }
 
-/**
- * Writes a tarball of the given files and the bundles to `destination`. Builds in a copy, so the checkout is unchanged.
- */
+/** Packs `sources` and the JavaScript bundles into a tarball in `destination`. Does not modify the checkout. */
 export function buildTarball(checkout: string, sources: readonly string[], destination: string): Tarball {
     const copy = join(destination, "package");
     mkdirSync(join(copy, "dist"), { recursive: true });

@@ -1,10 +1,7 @@
 const number = "(0|[1-9][0-9]*)";
 const pattern = new RegExp(`^${number}\\.${number}\\.${number}(-(alpha|beta|rc)\\.${number})?$`);
 
-/**
- * Whether a text is a version in Kubernetes' style, which is stricter than semver: 1.2.3, or 1.2.3-rc.1 with alpha,
- * beta or rc.
- */
+/** Whether a string has the form 1.2.3, optionally followed by -alpha.N, -beta.N or -rc.N, as in Kubernetes. */
 export function isVersion(text: string): boolean {
     return pattern.test(text);
 }

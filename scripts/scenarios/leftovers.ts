@@ -2,15 +2,15 @@ import { existsSync, readdirSync, rmSync } from "node:fs";
 import { execa } from "execa";
 import { ensureDocker } from "../../cli/setup/docker";
 
-/** The stacks of scenarios are named `e2e-*`. Their machines are on these Docker networks. */
+/** Matches the Docker networks of e2e test clusters, whose stacks are named `e2e-*`. */
 const testNetwork = /^(pulumi-kubeadm-e2e-|(existing|closed|downloads)-.*e2e|own-program$)/;
 
-/** Removes the test clusters of an interrupted run. They may be broken or protected, so this bypasses Pulumi. */
+/** Removes the test clusters of an interrupted run. Bypasses Pulumi, as they may be broken or deletion-protected. */
 export async function removeLeftovers(): Promise<void> {
     await ensureDocker();
     const networks = await docker("network", "ls", "--format", "{{.Name}}");
     for (const network of networks.filter((name) => testNetwork.test(name))) {
-        console.error(`removing ${network}, which an earlier scenario left`);
+        console.error(`removing ${network}, a Docker network left over from an earlier scenario`);
         for (const container of await docker("ps", "--all", "--quiet", "--filter", `network=${network}`)) {
             await docker("rm", "--force", "--volumes", container);
         }

@@ -14,7 +14,7 @@ interface Options {
 }
 
 const program: Command = new Command("npm run test:day2 --")
-    .description(`Runs the scenarios that have not passed on this tree, and records each in ${recordFile}.`)
+    .description(`Runs the scenarios that have not passed on the current code. Saves results in ${recordFile}.`)
     .argument("[names...]", "only these scenarios")
     .requiredOption("--all", "use the record")
     .option("--list", "print the record, and run nothing")

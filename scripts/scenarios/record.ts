@@ -7,7 +7,7 @@ export const recordFile = "test/e2e/results.json";
 export interface Result {
     readonly passed: boolean;
     readonly tree: string;
-    /** HEAD at the time, with `-dirty` if the run included uncommitted changes. */
+    /** The commit that was tested, with the suffix `-dirty` if there were uncommitted changes. */
     readonly commit: string;
     readonly date: string;
     readonly tests: number;
@@ -35,7 +35,7 @@ export function pendingScenarios(scenarios: readonly Scenario[], results: Result
     return scenarios.filter((scenario) => !["passed", "unaffected"].includes(stateOf(scenario, results)));
 }
 
-/** Marks scenarios that passed with older source files as unaffected by the changes since, so they need no rerun. */
+/** Marks passing results from older source files as still valid, so that those scenarios need no rerun. */
 export function carryOver(scenarios: readonly Scenario[], results: Results, reason: string): Results {
     const carried = scenarios.flatMap((scenario): [string, Result][] => {
         const result = results[scenario.name];

@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { execaSync } from "execa";
 
 const folder = "test/e2e/scenarios/dayTwo/";
-/** This file is skipped, because it only imports a scenario that `npm run test:e2e` already runs. */
+/** replace.ts is skipped, because it only imports a scenario that `npm run test:e2e` already runs. */
 const alias = `${folder}replace.ts`;
 
 export interface Scenario {
@@ -15,7 +15,7 @@ export interface Scenario {
     readonly cluster: string;
 }
 
-/** The scenarios of the working tree in the current folder, including uncommitted changes. */
+/** Lists the e2e scenarios in the current git checkout. Their source hashes include uncommitted changes. */
 export function readScenarios(): Scenario[] {
     const { stdout } = execaSync("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"]);
     const files = stdout
@@ -35,7 +35,10 @@ export function readScenarios(): Scenario[] {
         });
 }
 
-/** Whether a file can affect every scenario. Docs, CI files, tests, and the release and scenario tools cannot. */
+/**
+ * Whether a change to this file can affect every e2e scenario. False for docs, CI files, scripts/release,
+ * scripts/scenarios, and everything in test/ except the helpers in support/ folders.
+ */
 export function affectsAllScenarios(file: string): boolean {
     return file.startsWith("test/")
         ? file.includes("/support/") && !file.endsWith(".test.ts")

@@ -35,7 +35,8 @@ instances() {
   query_aws "Reservations[].Instances[] | [?State.Name!='terminated'].InstanceId" ec2 describe-instances --filters "$tagged" "$@"
 }
 
-# volumes STATES: prints the machines' EBS volumes, and those created for PersistentVolumeClaims.
+# volumes STATES: prints the ids of the EBS volumes that are in one of these states, such as "available". Covers both
+# the machines' disks and the volumes created for PersistentVolumeClaims.
 volumes() {
   local tag
   for tag in "$tagged" "Name=tag:ebs.csi.aws.com/cluster-name,Values=$STACK"; do

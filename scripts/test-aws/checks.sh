@@ -140,7 +140,7 @@ soon() {
   "$@"
 }
 
-# survives_without MACHINE: terminates its instance without Pulumi, then checks that the API accepts writes.
+# survives_without MACHINE: terminates the machine directly in EC2, then checks that the Kubernetes API accepts writes.
 survives_without() {
   local instance
   instance=$(instances "Name=tag:Name,Values=$STACK $1" | grep .) && terminate "$instance" &&

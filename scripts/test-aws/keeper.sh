@@ -14,9 +14,9 @@ main() {
   echo $$ >"$RUN/keeper"
   [[ ${1:-} == --clean ]] || run_phases || status=1
   stop_phases
-  echo "== destroy: nothing with the tag pulumi-kubeadm: $STACK is left"
+  echo "== destroy: nothing with the tag pulumi-kubeadm=$STACK is left"
   if destroy; then
-    echo "   passed: destroy: nothing with the tag pulumi-kubeadm: $STACK is left"
+    echo "   passed: destroy: nothing with the tag pulumi-kubeadm=$STACK is left"
     rm --force "$RUN/unfinished" "$STACK_FILE"
   else
     status=1
@@ -25,7 +25,7 @@ main() {
     echo "in the AWS console, delete the resources that are not in the stack's state, then run npm run test:aws -- --clean until it succeeds"
   fi
   report "$left" >"$RUN/report.md"
-  echo "the report, without account numbers: ${RUN#"$project"/}/report.md"
+  echo "wrote the report, with AWS account numbers removed, to ${RUN#"$project"/}/report.md"
   echo "$status" >"$RUN/status"
 }
 
@@ -59,8 +59,8 @@ destroy() {
   local round is_stopped
   for round in 1 2 3; do
     ((round == 1)) || sleep 60
-    # Remove the stack lock that a killed Pulumi may have left. The first attempt on a local state file skips this,
-    # because `destroy` normally removes that lock itself.
+    # Remove the stack lock that a killed Pulumi may have left. If the state is stored locally, skip this on the first
+    # attempt, because `destroy` normally removes the lock itself.
     if ((round > 1)) || [[ ! -d $STATE/backend ]]; then pulumi_kubeadm pulumi cancel --yes &>/dev/null; fi
     is_stopped=true
     pulumi_kubeadm destroy || is_stopped=false

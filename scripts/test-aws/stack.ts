@@ -26,7 +26,7 @@ const commands: Readonly<Record<string, (args: readonly string[]) => readonly st
         const version = parseDocument(readFileSync(path, "utf8")).getIn(["config", "pulumi-kubeadm:kubernetesVersion"]);
         return [typeof version === "string" ? version : software.kubernetes];
     },
-    /** "NAME SSH-COMMAND" for each control plane, from the stack's outputs on stdin. */
+    /** Reads the stack outputs from stdin, and returns a line "NAME SSH-COMMAND" for each control plane node. */
     "control-planes": () => {
         const { nodes, sshCommands } = readOutputs();
         return nodes

@@ -187,7 +187,7 @@ describe("a pool", () => {
             title: "the subnet of the machines has no room for it",
             given: { workerPools: { gpu: { count: 61 } } },
             expected: [
-                "localSubnet: 172.30.0.0/24 has addresses for 60 nodes of workerPools, but the cluster has 61; " +
+                "localSubnet: 172.30.0.0/24 has addresses for 60 nodes in workerPools, but the cluster has 61; " +
                     "add further workers with workerNodes instead",
             ],
         },
@@ -331,7 +331,7 @@ describe("the keys withoutNodes and replace", () => {
             title: "a control plane is to be taken out",
             given: { withoutNodes: ["control-plane-2"] },
             expected: [
-                "withoutNodes: control-plane-2 is a control plane, and an even number of control planes adds no fault tolerance; " +
+                "withoutNodes: control-plane-2 is a control plane, and removing it would leave an even number of control planes; " +
                     "add the node to the replace list to get a new machine, or lower controlPlaneNodes",
             ],
         },

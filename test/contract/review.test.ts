@@ -270,7 +270,7 @@ patches of control-plane-1 to control-plane-3
         edit: { restoreFrom },
         expected: `dev: changes all machines, and part of the update cannot be undone
 
-advice: the cluster dev is running, and the restore discards its data unless you back it up first
+advice: the cluster dev is running, and the restore discards its data; take a backup first
 
 1. all machines: they are replaced, including the load balancer and the etcd machines; the cluster's data is restored from the snapshot (restoreFrom) CANNOT BE UNDONE
    the cluster is down until the restore completes, and all of its pods restart

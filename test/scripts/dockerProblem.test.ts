@@ -39,7 +39,7 @@ describe("a Docker that cannot run the machines", () => {
         {
             title: "is rootless",
             docker: client('echo "Ubuntu 24.04 [name=seccomp name=rootless]"'),
-            expected: `this Docker is rootless, and a node must set kernel parameters; platform local requires ${engine}`,
+            expected: `this Docker is rootless, so nodes cannot set kernel parameters; platform local requires ${engine}`,
         },
         {
             title: "is another computer's",
@@ -108,7 +108,7 @@ describe("a Docker that cannot run the machines", () => {
 
         assert.equal(
             run.stdout,
-            `Docker is missing, and the machines of platform local are containers; install ${engine}\n`,
+            `Docker is missing, but a local cluster needs it to run its nodes; install ${engine}\n`,
         );
     });
 

@@ -28,7 +28,7 @@ describe("the packages of package-lock.json", () => {
     });
 
     it("are installed when there are none, which is said", () => {
-        assert.equal(install(), "installing the packages of package-lock.json with npm\n");
+        assert.equal(install(), "installing the npm packages listed in package-lock.json\n");
         assert.match(readFileSync(join(folder, "calls"), "utf8"), /^npm ci --include=dev /);
     });
 

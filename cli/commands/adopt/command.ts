@@ -10,10 +10,10 @@ export const adoptCommand: CommandDefinition = {
     description:
         "Reads the running kubeadm cluster on the machines listed under `hosts`, and writes its settings and encrypted keys into the stack file. Lists what the file cannot express. Changes no machine. Also re-adopts a cluster whose Pulumi state is lost.",
     examples: [
-        ["--stack prod --dry-run", "Check the cluster, and print the keys that would be written"],
+        ["--stack prod --dry-run", "Check the cluster, and print the settings that would be written"],
         ["--stack prod", "Write Pulumi.prod.yaml"],
     ],
-    exitCodes: { 0: "the cluster can be adopted", 1: "the cluster was refused or could not be read" },
+    exitCodes: { 0: "the cluster can be adopted", 1: "the cluster cannot be adopted or could not be read" },
     errorCode: 1,
     configure(command) {
         command.option("--dry-run", "print the result without writing the stack file");

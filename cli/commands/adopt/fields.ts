@@ -41,7 +41,7 @@ export function prune(fields: Fields, drops: (path: string, value: Json) => bool
     );
 }
 
-/** The part of `fields` that `base` lacks, or has with another value. */
+/** The entries of `fields` that are missing from `base` or have a different value there. */
 export function beyond(fields: Fields, base: unknown): Fields {
     const known = new Map(leaves(fieldsOf(base)));
     return prune(fields, (path, value) => isSame(value, known.get(path)));

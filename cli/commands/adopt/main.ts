@@ -63,22 +63,22 @@ export async function adopt(stack: Stack, { dryRun, userAgent }: AdoptOptions): 
     printSection(`${dryRun ? "Would set" : "Set"} in ${name}`, yamlDocument(shown).trimEnd().split("\n"));
     printSection(dryRun ? "Would remove" : "Removed", removed);
     printSection(
-        'Not in the stack file. With "adoption: manage", these are removed or unmaintained, unless marked "stays"',
+        'Not in the stack file. Once you set "adoption: manage", the following are removed or no longer maintained, unless marked "stays"',
         notes,
     );
     console.log(
         dryRun
             ? "Nothing was written."
-            : "No machine was changed. Next, npm start takes a snapshot and restarts nothing (docs/tasks/adopt.md).",
+            : "No machine was changed. Next, run npm start, which takes an etcd snapshot and restarts nothing (docs/tasks/adopt.md).",
     );
     return 0;
 }
 
-/** Opens a stack that has no cluster, and returns its file's values, which are still encrypted. */
+/** Opens the stack and returns its config values, with secrets still encrypted. Throws if it already has a cluster. */
 async function openEmptyStack(stack: Stack, creates: boolean): Promise<Fields> {
     if (!stack.isProgram) {
         throw new Error(
-            "adopt writes a stack file, which your own Pulumi program does not read; run it in a project made from the template",
+            "adopt writes a stack file, which your own Pulumi program does not read; run this command in a project created from the pulumi-kubeadm template",
         );
     }
     requireStackFile(stack);
@@ -95,13 +95,14 @@ async function openEmptyStack(stack: Stack, creates: boolean): Promise<Fields> {
         acceptsLostState: encryptedKeys === "" || existsSync(join(stack.folder, "encryption")),
     });
     const { resources } = parseState(await pulumiOutput(stack, ["stack", "export"]));
-    // An update that failed the checks on the machines leaves resources behind, but no `facts` output.
+    // Only a stack with a cluster has the `facts` output. If `pulumi up` failed while checking the machines, the state
+    // has resources but not that output.
     if (resources.some(({ outputs }) => outputs?.facts !== undefined)) {
         throw new Error(`stack ${stack.name} already has a cluster; adopt needs an empty stack. Nothing was written`);
     }
     if (resources.some(({ type }) => !type.startsWith("pulumi:"))) {
         throw new Error(
-            `stack ${stack.name} already has a cluster or a part of one; npm stop -- --keep-cluster empties the stack. Nothing was written`,
+            `stack ${stack.name} already has a cluster or a part of one; run npm stop -- --keep-cluster to empty the stack. Nothing was written`,
         );
     }
     return fieldsOf(values);
@@ -119,7 +120,7 @@ function inputProblems(file: Fields, userAgent: string | undefined): string[] {
             .filter((name) => roleOf(name) !== "other" && !/^[a-z0-9-]+-[1-9]\d{0,3}$/.test(name))
             .map(
                 (name) =>
-                    `hosts: name "${name}" after its role: admin, control-plane-N, worker-N or POOL-N; its Node keeps its name`,
+                    `hosts: rename "${name}" to match its role: admin, control-plane-N, worker-N or POOL-N; this does not rename the Kubernetes Node`,
             ),
         ...messagesOf([
             [!names.includes("control-plane-1"), "hosts: control-plane-1 is missing; list all machines of the cluster"],

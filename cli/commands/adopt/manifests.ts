@@ -73,13 +73,13 @@ export function manifestNotes(seen: Seen, machine: SeenMachine): string[] {
             );
             return [
                 ...editedFlags(seen, machine, component).map(
-                    (flag) => `--${flag} was edited into ${component}.yaml; add it to ${section}ExtraArgs`,
+                    (flag) => `--${flag} was set by hand in ${component}.yaml; add it to ${section}ExtraArgs`,
                 ),
                 ...staticPod(machine, component)
                     .hostPaths.filter((path) => ![...kubeadmPaths, ...volumes].includes(path))
                     .map(
                         (path) =>
-                            `the volume ${path} was edited into ${component}.yaml; add it to extraVolumes or patches`,
+                            `volume ${path} was added by hand to ${component}.yaml; add it to extraVolumes or patches`,
                     ),
             ];
         }),

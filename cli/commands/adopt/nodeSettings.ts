@@ -6,7 +6,10 @@ import { taintList } from "../../../config/values/readers";
 import { at, beyond, type Fields, fieldsOf, itemsOf, prune, textAt } from "./fields";
 import { kubeletFlags, nodeOf, type Seen, type SeenMachine } from "./seen";
 
-/** Node counts and pools, from the names in `hosts`. Gaps in the numbers become `withoutNodes`. */
+/**
+ * Derives node counts and pools from the machine names in `hosts`. A gap in the numbering, such as a missing worker-2,
+ * is added to `withoutNodes`.
+ */
 export function countsOf({ members }: Seen, config: ClusterConfig): Fields {
     const names = members.map(({ name }) => name);
     const count = (pool: string): number =>

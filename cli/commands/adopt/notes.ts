@@ -100,7 +100,7 @@ function missingKeys(machine: SeenMachine, config: ClusterConfig): string[] {
                 isEmpty(config.dnsStubDomains),
             "dnsUpstreams or dnsStubDomains",
         ],
-        [has("snapshots-key") && config.etcdSnapshots.to === undefined, "the upload to S3 in etcdSnapshots"],
+        [has("snapshots-key") && config.etcdSnapshots.to === undefined, "an S3 URL in etcdSnapshots.to"],
     ]);
 }
 
@@ -131,7 +131,7 @@ function kubeletNotes({ kubelet, isOurs }: Seen, machine: SeenMachine): string[]
         .filter(([path, value]) => !expected.includes(path) && value !== "/run/systemd/resolve/resolv.conf")
         .map(
             ([path]) =>
-                `${path} in /var/lib/kubelet/config.yaml differs from kubelet-config; set it in kubelet or workerPools`,
+                `${path} in /var/lib/kubelet/config.yaml differs from kubelet-config; set it under the "kubelet" or "workerPools" key`,
         );
 }
 

@@ -6,7 +6,7 @@ const folder = "/etc/kubernetes/pki/";
 const authorities = { ca: "ca", frontProxyCa: "front-proxy-ca", etcdCa: "etcd/ca" };
 const files = [...Object.values(authorities).flatMap((name) => [`${name}.crt`, `${name}.key`]), "sa.key", "sa.pub"];
 
-/** The value of the key `pki`. */
+/** Builds the `pki` config value from the CAs and keys found on the control planes. */
 export function pkiOf(seen: Seen): Fields {
     const read = (file: string): string => entry(seen.controlPlanes[0], folder + file);
     const pair = (name: string): string => `${read(`${name}.crt`)}\n${read(`${name}.key`)}`;
@@ -60,11 +60,11 @@ function fileRefusals({ controlPlanes }: Seen, machine: SeenMachine, path: strin
     return messagesOf([
         [
             count > 1,
-            `${path} has several ${path.endsWith(".crt") ? "certificates" : "keys"}; finish the rotation, or keep only the one that signs`,
+            `${path} has several ${path.endsWith(".crt") ? "certificates" : "keys"}; finish the rotation, or keep only the one used for signing`,
         ],
         [
             content(machine) !== content(first),
-            `${path} differs from that of ${first.name}; check that both are in the same cluster`,
+            `${path} differs from that of ${first.name}; check that both machines are in the same cluster`,
         ],
     ]);
 }

@@ -44,7 +44,7 @@ export function refusalsOf(seen: Seen): string[] {
             .filter((node) => !listed.includes(node))
             .map(
                 (node) =>
-                    `the Node ${textAt(node, "metadata.name")} (${addressesOf(node).join(", ")}) is not a control plane or worker in hosts; add it, or delete the Node`,
+                    `the Node ${textAt(node, "metadata.name")} (${addressesOf(node).join(", ")}) is not listed under "hosts" as a control plane or worker; add it, or delete the Node`,
             ),
         ...byMachine(seen.members, (machine) => nodeRefusals(seen, machine)),
         ...byMachine(seen.controlPlanes, (machine) => controlPlaneRefusals(seen, machine)),
@@ -158,7 +158,7 @@ function machineRefusals(machine: SeenMachine): string[] {
         .split(":")
         .find((folder) => /^(\/usr(\/local)?)?\/bin\/?$/.test(folder));
     return messagesOf([
-        [entry(machine, "kubelet-command") === "", "the kubelet does not run"],
+        [entry(machine, "kubelet-command") === "", "the kubelet is not running"],
         [config !== kubeletFile, `the kubelet reads ${config}, not ${kubeletFile} ${kubespray}`],
         [
             /\/\/(localhost|127\.)/.test(entry(machine, "kubelet-server")),
@@ -183,12 +183,13 @@ function machineRefusals(machine: SeenMachine): string[] {
 
 function containerdRefusals(machine: SeenMachine): string[] {
     const settings = containerdSettings(entry(machine, "containerd"));
-    // pulumi-kubeadm configured this containerd, from the config key `containerd` or from files that adoption keeps.
+    // No checks are needed if pulumi-kubeadm configured containerd: its settings come from the `containerd` config key,
+    // or from files that adoption leaves in place.
     if (hasOurContainerd(machine)) {
         return [];
     }
     if (settings.size === 0) {
-        return ["containerd config dump fails; only containerd is supported"];
+        return ["the command 'containerd config dump' failed; only containerd is supported"];
     }
     const find = (name: RegExp): string | undefined => [...settings].find(([path]) => name.test(path))?.[1];
     const snapshotter = find(/cri\.(v1\.images|containerd)\.snapshotter$/) ?? "overlayfs";

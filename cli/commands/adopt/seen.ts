@@ -79,7 +79,7 @@ export function entry(machine: SeenMachine | undefined, name: string): string {
     return machine?.entries[name]?.trim() ?? "";
 }
 
-/** The rest of each path that begins with `prefix`. */
+/** The machine's file paths that start with `prefix`, with the prefix removed. */
 export function filesIn({ entries }: SeenMachine, prefix: string): string[] {
     return Object.keys(entries).flatMap((path) => (path.startsWith(prefix) ? path.slice(prefix.length) : []));
 }
@@ -137,7 +137,7 @@ export function messagesOf(checks: readonly Check[]): string[] {
     return checks.flatMap(([holds, message]) => (holds ? message : []));
 }
 
-/** Reports each message once, after the names of the machines that it applies to. */
+/** Groups identical messages from several machines into one line, such as "worker-1, worker-2: MESSAGE". */
 export function byMachine(machines: readonly SeenMachine[], find: (machine: SeenMachine) => string[]): string[] {
     const names = new Map<string, string[]>();
     for (const machine of machines) {

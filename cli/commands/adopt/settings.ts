@@ -12,12 +12,12 @@ import { encryptionKeysOf } from "./pki";
 import { entry, filesIn, type Seen } from "./seen";
 import { impliedSettings } from "./uploaded";
 
-/** The values as Pulumi passes them to the program. */
+/** Converts config values to strings, the form in which Pulumi passes them to a program. */
 export function textsOf(values: Fields): Record<string, string> {
     return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, rawValue(value)]));
 }
 
-/** The values with their defaults, not validated. */
+/** Builds a ClusterConfig from config values, filling in defaults. Does not validate it. */
 export function configOf(values: Fields): ClusterConfig {
     return withDefaults("", readKeys(textsOf(values)).given);
 }
@@ -28,7 +28,8 @@ export function configOf(values: Fields): ClusterConfig {
  */
 export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
     const pinned = ["clusterName", "kubernetesVersion", "keyAlgorithm"].map((key) => [key, textAt(live, key)] as const);
-    // The order matters: `hardened`, for example, implies flags that must not be written out as well.
+    // The order matters. For example, `hardened` is detected before the extra args, so that the flags it implies are
+    // not repeated in the stack file.
     const steps: ((config: ClusterConfig, values: Fields) => Fields)[] = [
         (config) => ({ adoption: "observe", ...Object.fromEntries(pinned), ...countsOf(seen, config) }),
         (config) => (seen.isOurs ? beyond(ownFeatures(seen), config) : { cni: "none", metricsServer: "none" }),
@@ -73,7 +74,7 @@ function ownFeatures({ workloads, addons, machines }: Seen): Fields {
     };
 }
 
-/** The keys whose defaults depend on `cni` and `hardened`. */
+/** Detects the cluster's values for the config keys whose defaults depend on `cni` and `hardened`. */
 function dependentFeatures(seen: Seen, { cni }: ClusterConfig): Fields {
     const networkPolicies = seen.workloads.has("kube-system/network-policies") ? "enforced" : "none";
     return { encryptionKeyVersion: encryptionKeysOf(seen).length, ...(cni === "flannel" ? { networkPolicies } : {}) };

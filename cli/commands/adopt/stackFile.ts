@@ -70,7 +70,7 @@ function partsOf(path: string, value: Json): (readonly [string, Json])[] {
         : [[path, value]];
 }
 
-/** A stack file with the stack's encryption settings and only these values. */
+/** Writes a temporary stack file with the stack's encryption settings and `config`. Returns its path. */
 function scratchFile(stack: Stack, folder: string, config: Fields): string {
     const settings = parseDocument(readIfPresent(usesBuiltInBackend(stack) ? workingStackFile(stack) : stack.file));
     settings.set("config", config);

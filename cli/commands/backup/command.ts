@@ -6,7 +6,7 @@ export const backupCommand: CommandDefinition = {
     name: "backup",
     summary: "take, list, download or test etcd snapshots",
     description:
-        "Takes an etcd snapshot on a healthy member, downloads it to backups/ below .state/STACK, verifies its checksum and prints its path. To download an existing snapshot instead, pass its name from --list.",
+        "Takes an etcd snapshot on a healthy member, downloads it to .state/STACK/backups/, verifies its checksum and prints its path. To download an existing snapshot instead, pass its name from --list.",
     examples: [
         ["--stack prod", "Take a snapshot and download it"],
         ["--list", "List the snapshots on this computer, on the machines and in S3"],

@@ -23,7 +23,7 @@ export async function fetchNamed({ stack, cluster, members, backups }: Snapshots
     }
     const [, machine, path] = new RegExp(`^([^:]+):(${folderOnMachines}/etcd-[^/]*\\.db)$`).exec(name) ?? [];
     if (machine === undefined || path === undefined) {
-        throw new Error(`${name} is not a snapshot on a machine or in S3; npm run backup -- --list shows their names`);
+        throw new Error(`${name} is not a snapshot on a machine or in S3; list them with npm run backup -- --list`);
     }
     const member = members.find((each) => each.name === machine);
     if (member === undefined) {

@@ -12,7 +12,10 @@ export interface Member extends SshTarget {
 /** Separates a command's output from anything that the login shell prints before it. */
 const marker = "output of pulumi-kubeadm backup";
 
-/** Runs a command as root on a member and returns its stdout; undefined if it fails. The user sees its stderr. */
+/**
+ * Runs a command as root on an etcd member's machine. Returns its stdout, or undefined if it fails. Its stderr is shown
+ * to the user.
+ */
 export async function askMember(member: Member, command: readonly string[], input = ""): Promise<string | undefined> {
     let answer = "";
     const isSuccess = await run(member, command, input, async (output) => {

@@ -23,7 +23,7 @@ export interface Entry {
     readonly bytes?: number;
 }
 
-/** The snapshots on this computer, then those on each member. */
+/** Lists the snapshots on this computer, then those on each etcd member. */
 export async function listOutsideS3({ stack, members, backups }: Snapshots): Promise<Entry[]> {
     const local = (existsSync(backups) ? readdirSync(backups, { recursive: true, encoding: "utf8" }) : [])
         .filter((name) => name.endsWith(".db"))

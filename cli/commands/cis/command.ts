@@ -3,7 +3,7 @@ import type { CommandDefinition } from "../../stack/command";
 export const cisCommand: CommandDefinition = {
     name: "cis",
     summary: "run the CIS Kubernetes Benchmark",
-    description: "Runs the CIS Kubernetes Benchmark on all nodes, and saves the results in cis/ below .state/STACK.",
+    description: "Runs the CIS Kubernetes Benchmark on all nodes, and saves the results in .state/STACK/cis/.",
     examples: [["kube-bench_0.15.6_linux_amd64.tar.gz", "Check all nodes"]],
     exitCodes: {
         0: "all checks passed, except documented deviations",

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs kube-bench from its archive, prints its results as JSON, and removes it from the machine.
+# Unpacks and runs kube-bench, prints the results as JSON, then removes kube-bench from the machine.
 : "${ARCHIVE:?}" "${BENCHMARK:?}" "${TARGETS:?}"
 
 main() {

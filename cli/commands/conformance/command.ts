@@ -18,7 +18,7 @@ export const conformanceCommand: CommandDefinition = {
     configure(command) {
         command
             .option("--yes", "allow the suite to disrupt the cluster's workloads", false)
-            .option("--parallel <number>", "specs to run at a time", "4")
+            .option("--parallel <number>", "number of specs to run in parallel", "4")
             .option("--only <text>", "run only the specs whose names contain this text")
             .option("--anew", "discard earlier results", false)
             .option("--whole", "run all specs serially, as certification requires; discards earlier results", false)

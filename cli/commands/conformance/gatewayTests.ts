@@ -9,7 +9,7 @@ export interface GatewayRun {
     /** The folder that contains the gateway-conformance binary. */
     readonly programs: string;
     readonly log: string;
-    /** Where nodes pull the echo server; undefined for upstream's image. */
+    /** The registry from which nodes pull the echo server image; undefined to use the upstream image. */
     readonly registry: string | undefined;
     readonly only: string | undefined;
     readonly print: (line: string) => void;
@@ -61,7 +61,7 @@ function report({ log, only, print }: GatewayRun, succeeded: boolean): number {
         throw new Error(
             succeeded && only !== undefined
                 ? `--only is "${only}", which matches no core test; give part of a name, such as HTTPRouteMatching`
-                : `the suite reported no results; the last lines of ${log} say why`,
+                : `the suite reported no results; for the cause, see the last lines of ${log}`,
         );
     }
     for (const name of failed) {

@@ -16,7 +16,7 @@ export function refusalOf({ parallel, whole, only, yes }: Request, described: De
         return `--parallel is "${parallel}"; it must be a number from 1 to 99`;
     }
     if (whole && only !== undefined) {
-        return "--whole runs all specs; leave out --only or --whole";
+        return "--whole runs all specs, so it cannot be combined with --only";
     }
     if (new Set(nodes.map(({ version }) => version)).size !== 1) {
         return "the nodes have different versions of Kubernetes; complete the upgrade first";
@@ -26,5 +26,5 @@ export function refusalOf({ parallel, whole, only, yes }: Request, described: De
     }
     return yes
         ? undefined
-        : `the suite evicts pods and fills nodes, which disrupts workloads; add --yes to run it on ${described.clusterName} anyway`;
+        : `the suite evicts pods and fills nodes to capacity, which disrupts workloads; add --yes to run it on ${described.clusterName} anyway`;
 }

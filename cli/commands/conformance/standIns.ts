@@ -30,7 +30,10 @@ export async function serveStandIns(
     return { KUBE_TEST_REPO_LIST: list };
 }
 
-/** Serves the images that were built with a suite, if any. Returns the prefix of their names on the nodes. */
+/**
+ * Serves a test suite's locally built images to the nodes. Returns the registry prefix that the nodes pull from, or
+ * undefined if there are no such images.
+ */
 export async function serveImages(
     programs: string,
     nodes: readonly DescribedMachine[],
@@ -48,8 +51,8 @@ export async function serveImages(
 }
 
 /**
- * Opens a reverse SSH tunnel from a node to the registry on this computer. The remote command is `cat`: its echo shows
- * that the tunnel is ready, and it exits as soon as this process dies.
+ * Opens a reverse SSH tunnel from a node to the registry on this computer. The remote command is `cat`: once it echoes
+ * its input, the tunnel is ready. It also exits as soon as this process dies.
  */
 function forward(node: DescribedMachine, port: number, signal: AbortSignal): Promise<unknown> {
     const flags = [

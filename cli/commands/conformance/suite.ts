@@ -67,7 +67,7 @@ export class Suite {
         const results = existsSync(report) ? resultsIn(readFileSync(report, "utf8")) : [];
         rmSync(report, { force: true });
         if (results.length === 0) {
-            throw new Error(`no spec finished; the last lines of ${join(folder, logName)} say why`);
+            throw new Error(`no spec finished; for the cause, see the last lines of ${join(folder, logName)}`);
         }
         return results;
     }

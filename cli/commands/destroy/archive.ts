@@ -57,8 +57,8 @@ export function saveState(stack: Stack, exported: string): void {
 }
 
 /**
- * Copies the stack's files, except unencrypted credentials, to a new archive folder, and prints what it contains. No
- * later destroy changes that folder.
+ * Copies the stack's files, except unencrypted credentials, to a new archive folder, and prints the folder's contents.
+ * Destroying the stack again later does not overwrite this archive.
  */
 export function archiveFiles(stack: Stack, wasDestroyed: boolean, keepsCluster = false): void {
     const { folder, file } = stack;
@@ -77,11 +77,11 @@ export function archiveFiles(stack: Stack, wasDestroyed: boolean, keepsCluster =
     }
     const lines = [
         `kept in ${archive}:`,
-        ...(hasState ? ["  state.json  the last state, with its secrets encrypted"] : []),
+        ...(hasState ? ["  state.json  the last Pulumi state, with its secrets encrypted"] : []),
         process.env["PULUMI_CONFIG_PASSPHRASE_FILE"] === join(folder, "passphrase")
             ? "  passphrase  decrypts the stack's secrets"
             : "  (your own passphrase or key is not included; keep it, since it decrypts the stack's secrets)",
-        ...(existsSync(join(archive, "backups")) ? ["  backups/    the snapshots of etcd"] : []),
+        ...(existsSync(join(archive, "backups")) ? ["  backups/    the etcd snapshots"] : []),
         ...(hasState && !keepsCluster
             ? ['To bring the cluster back, see "Undo npm stop" in docs/tasks/state.md.']
             : []),

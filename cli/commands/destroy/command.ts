@@ -6,7 +6,7 @@ export const destroyCommand: CommandDefinition = {
     name: "destroy",
     summary: "destroy the cluster (npm stop)",
     description:
-        "Destroys the cluster and removes its stack. On the platforms hosts and aws, it asks for confirmation if run in a terminal, and archives the last Pulumi state, its passphrase and the backups. A cluster that is only observed keeps running, as with --keep-cluster.",
+        "Destroys the cluster and removes its stack. If platform is 'hosts' or 'aws', it asks for confirmation when run in a terminal, and archives the last Pulumi state, its passphrase and the backups. A cluster that is still being adopted keeps running, as with --keep-cluster.",
     examples: [
         ["", "Destroy the cluster of stack dev"],
         ["--stack staging --dry-run", "Show what would be deleted"],
@@ -20,7 +20,7 @@ export const destroyCommand: CommandDefinition = {
     configure: (command) => {
         command
             .option("--dry-run", "only preview the destroy")
-            .option("--keep-cluster", "archive and remove the stack, but change no machine; only for platform hosts")
+            .option("--keep-cluster", "archive and remove the stack, but change no machine; requires platform: hosts")
             .option("-y, --yes", "skip the confirmation prompt");
         addSourceOptions(command);
     },

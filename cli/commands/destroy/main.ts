@@ -23,7 +23,10 @@ export interface DestroyOptions extends SourceOptions {
     readonly keepCluster?: true;
 }
 
-/** Destroys the cluster and removes the stack. Archives the stack's files first, unless the cluster was disposable. */
+/**
+ * Destroys the cluster and removes the stack. The stack's files are archived before they are deleted, except for a
+ * local test cluster with nothing worth keeping.
+ */
 export async function destroy(stack: Stack, options: DestroyOptions): Promise<number> {
     requireProgram(stack, "destroy");
     const found = await findStack(stack, options);
@@ -63,7 +66,7 @@ export async function destroy(stack: Stack, options: DestroyOptions): Promise<nu
     if (await isDockerRunning()) {
         await stopOwnDocker();
     }
-    console.log(`stopped; downloaded and built software stays in ${cacheFolder()}`);
+    console.log(`stopped; the software cache is kept in ${cacheFolder()}`);
     return 0;
 }
 
@@ -76,7 +79,7 @@ function shouldKeepCluster({ platform, isAdopting }: StackSummary, { keepCluster
     const isAsked = keepCluster === true || process.env["npm_config_keep_cluster"] === "true";
     if (isAsked && platform !== "hosts") {
         throw new Error(
-            `--keep-cluster is only for platform hosts, and this stack has platform ${platform}; nothing was changed`,
+            `--keep-cluster requires platform: hosts, but this stack has platform: ${platform}; nothing was changed`,
         );
     }
     return isAsked || (isAdopting === true && platform === "hosts");

@@ -4,9 +4,9 @@ export const importCommand: StandaloneCommandDefinition = {
     name: "import",
     summary: "convert a kubeadm configuration into a stack file",
     description:
-        "Converts a kubeadm configuration (v1beta3 or v1beta4, with kubelet and kube-proxy documents) into configuration keys, and prints them. Lists on stderr each field that was not carried over, and each value that a preview would refuse. Changes no file and no cluster.",
+        "Converts a kubeadm configuration (v1beta3 or v1beta4, with kubelet and kube-proxy documents) into configuration keys, and prints them. Lists on stderr each field that was not carried over, and each value that would fail validation. Changes no file and no cluster.",
     examples: [
-        ["kubeadm.yaml > Pulumi.new.yaml", "Start a stack file"],
+        ["kubeadm.yaml > Pulumi.new.yaml", "Create a new stack file"],
         ["init.yaml join.yaml --json", "Convert several files, and print the result as JSON"],
     ],
     exitCodes: {

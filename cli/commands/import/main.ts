@@ -51,7 +51,7 @@ function report({ unneeded, notes, skipped, problems }: Conversion): string {
         ["Not needed", lines(unneeded)],
         ["Carried over, with a difference", lines(notes)],
         ["Not carried over", lines(skipped)],
-        ["Correct these values, which a preview would refuse", problems],
+        ["Correct these values, which would fail validation", problems],
     ] as const;
     return sections
         .filter(([, items]) => items.length > 0)

@@ -7,7 +7,7 @@ export const kubectlCommand: CommandDefinition = {
         "Runs kubectl with the cluster's kubeconfig, through an SSH tunnel if the API server is private. Put the options below first; everything after them is passed to kubectl.",
     examples: [
         ["get nodes", "List the nodes"],
-        ["--stack prod exec web -- ls /", "Run a command in a pod of another stack"],
+        ["--stack prod exec web -- ls /", "Run a command in a pod, using stack prod"],
     ],
     exitCodes: { 0: "success", 1: "kubectl could not be started; otherwise the exit code is kubectl's" },
     errorCode: 1,

@@ -18,7 +18,7 @@ export const mirrorCommand: CommandDefinition = {
             .option("--into <folder>", "the folder that the mirror's web server serves")
             .option("--from <folder>", "copy from a folder filled by scripts/download-mirror.sh, not from vendors")
             .option("--architecture <name>", "architecture of the binaries, amd64 or arm64; repeat it for both", append)
-            .option("--authfile <file>", "push with this skopeo or docker credentials file instead of registryLogins")
+            .option("--authfile <file>", "skopeo or docker credentials file for pushing; overrides registryLogins")
             .option("--check", "list what the mirrors lack, without adding anything");
     },
     run: async (stack, command) => (await import("./main.js")).mirror(stack, command.opts<GivenOptions>()),

@@ -33,7 +33,7 @@ export async function mirror(stack: Stack, given: GivenOptions): Promise<number>
     }
     if (config.mirror === undefined && neededImages(config).every(({ mirrors }) => mirrors.length === 0)) {
         throw new Error(
-            `stack ${stack.name} sets neither the "mirror" key nor registryMirrors for its images; see docs/closed-networks.md`,
+            `stack ${stack.name} has no mirror to fill: the "mirror" key is not set, and registryMirrors covers none of the cluster's images; see docs/closed-networks.md`,
         );
     }
     if (!options.onlyChecks) {
@@ -46,7 +46,7 @@ export async function mirror(stack: Stack, given: GivenOptions): Promise<number>
 async function readConfig(stack: Stack): Promise<ClusterConfig> {
     if (!stack.isProgram) {
         throw new Error(
-            "mirror reads a stack file and cannot see the KubeadmCluster arguments in your code; run it in a pulumi-kubeadm project whose stack file has the same settings (docs/closed-networks.md)",
+            "the mirror command reads a stack file and cannot see the KubeadmCluster arguments in your code; run it in a pulumi-kubeadm project whose stack file has the same settings (docs/closed-networks.md)",
         );
     }
     requireStackFile(stack);

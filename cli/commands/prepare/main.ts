@@ -19,7 +19,7 @@ export interface PrepareOptions extends SourceOptions {
     readonly listSoftware?: Architecture;
 }
 
-/** Prepares this computer, runs the program if one is given, and returns its exit code. */
+/** Installs missing tools on this computer. If `program` is given, runs it and returns its exit code. */
 export async function prepare(
     stack: Stack,
     options: PrepareOptions,

@@ -15,7 +15,7 @@ export const pulumiCommand: CommandDefinition = {
     },
     errorCode: 1,
     configure: (command) => {
-        command.argument("[arguments...]", "the command and flags of pulumi").passThroughOptions().allowUnknownOption();
+        command.argument("[arguments...]", "the pulumi command and flags").passThroughOptions().allowUnknownOption();
     },
     run: async (stack, command) => (await import("./main.js")).pulumi(stack, command.args),
 };

@@ -11,7 +11,7 @@ import { recoverFromKill } from "../../stack/recover";
 import type { Stack } from "../../stack/stack";
 import { refusalOf } from "./refusal";
 
-/** Runs any command of pulumi on the stack. */
+/** Runs an arbitrary `pulumi` command on the stack. */
 export async function pulumi(stack: Stack, args: readonly string[]): Promise<number> {
     const refusal = refusalOf(args, stack.isProgram ? stack.name : undefined);
     if (refusal !== undefined) {

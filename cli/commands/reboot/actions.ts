@@ -30,7 +30,7 @@ export async function act(
     const admin = machines.find(isInFront);
     if (admin === undefined) {
         throw new Error(
-            "the stack's outputs name no machine on which to run kubectl; run npm start to finish setting up the cluster",
+            "the stack's outputs do not list a machine that can run kubectl; run npm start to finish setting up the cluster",
         );
     }
     const fromAdmin = kubeconfig.replace(/^( *server: ).*/m, `$1https://${endpoint}`);

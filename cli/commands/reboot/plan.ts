@@ -24,7 +24,7 @@ export function queueOf(described: Described, seen: Observation, named: readonly
     const wrong = names.find((name) => !known.includes(name));
     if (wrong !== undefined) {
         throw new Error(
-            `${wrong} is neither a node nor an etcd member; ${didYouMean(wrong, known, "npm run status lists them")}`,
+            `${wrong} is neither a node nor an etcd member; ${didYouMean(wrong, known, "check npm run status")}`,
         );
     }
     const asked = machines.filter(({ name }) =>

@@ -7,7 +7,7 @@ import { etcdObstacles, isInProgress, obstacles, queueOf } from "./plan";
 /** The steps of one machine's reboot, in order. "request" marks the machine as needing a reboot. */
 export type Action = "request" | "drain" | "reboot" | "uncordon";
 
-/** The operations on a cluster that a rolling reboot uses. */
+/** The cluster operations that `rollingReboot` needs. */
 export interface Rebootable {
     readonly described: Described;
     look(): Promise<Observation>;
@@ -18,7 +18,10 @@ export interface Rebootable {
     waitFor(what: string, missing: () => Promise<readonly string[]>): Promise<void>;
 }
 
-/** Reboots the machines one at a time, each only while all others are healthy. Returns how many were rebooted. */
+/**
+ * Reboots the machines one at a time, checking before each reboot that all other machines are healthy. Returns how many
+ * were rebooted.
+ */
 export async function rollingReboot(cluster: Rebootable, named: readonly string[] | "all"): Promise<number> {
     const { described } = cluster;
     const seen = await cluster.look();

@@ -4,9 +4,9 @@ import type { RepairOptions } from "./main";
 
 export const repairCommand: CommandDefinition = {
     name: "repair",
-    summary: "restore what status reports as deleted, edited or stopped",
+    summary: "restore deleted, edited or stopped parts of the cluster",
     description:
-        "Shows how it would restore the configured state, asks for confirmation, and changes only what is wrong. It deletes no data and leaves your own objects alone; for those it prints advice.",
+        "Shows how it would restore the configured state, asks for confirmation, and changes only what is wrong. It deletes no data. For problems with Kubernetes objects that you created, it only prints advice.",
     examples: [
         ["--stack prod", "Show the repairs, and ask before making them"],
         ["--dry-run", "Only show the repairs"],

@@ -1,8 +1,8 @@
 import { nameOf, type Preview, typeOf } from "../../review/preview";
 
 /**
- * The resources that an update would change for reasons other than a repair. Commands that would only rerun with the
- * same script and values are ignored, since an interrupted repair leaves such reruns pending.
+ * The resources that `pulumi up` would change for reasons other than a repair. Ignores Command resources that would
+ * only rerun with the same script and values, since an interrupted repair leaves such reruns pending.
  */
 export function pendingChanges({ steps, plan }: Preview): string[] {
     const changes = steps.filter(({ op, urn }) => {
@@ -25,5 +25,8 @@ export function pendingChanges({ steps, plan }: Preview): string[] {
     return [...new Set(changes.map(({ urn }) => nameOf(urn)))];
 }
 
-/** The Commands that a repair reruns, directly or through triggers. Replacing any other Command can remove a node. */
+/**
+ * Matches the Pulumi Command resources that a repair reruns, directly or through their `triggers`. Replacing any other
+ * Command could remove a node.
+ */
 const rerunnable = /-(prepare|settle|membership|rollout|haproxy|address|declare|dns|apply|start|serve|install)$/;

@@ -2,8 +2,8 @@ import type { Finding } from "../../health/finding";
 import type { Fix } from "../../health/fix";
 
 /**
- * The order of fixes: systemd services, then etcd, then anything that writes to the API. Pulumi orders the fixes of
- * kind "step" among themselves.
+ * The order of fixes: systemd services, then etcd, then anything that writes to the Kubernetes API. A "step" fix reruns
+ * a Pulumi Command resource; Pulumi decides the order of those reruns.
  */
 const order = ["forget", "start", "etcd", "grant-admin", "register", "node", "pod", "object", "step"];
 
@@ -17,7 +17,8 @@ export function planRepair(findings: readonly Finding[], attempted: readonly Fin
         if (fix.kind !== "machine") {
             return order.indexOf(fix.kind);
         }
-        // If the Node was deleted, start its kubelet later, or it would register before the pod network is reset.
+        // If the Node was deleted, start its kubelet only after its pod network is reset, or the kubelet would register
+        // the Node too early.
         return order.indexOf(fix.target === "kubelet" && deleted.includes(fix.machine) ? "node" : fix.action);
     };
     return [...new Map(fixes.map((fix) => [JSON.stringify(fix), fix])).values()].sort(
@@ -32,7 +33,7 @@ export function describeFix(fix: Fix): string {
                 start: `enable and start ${fix.target ?? ""} on ${fix.machine}`,
                 forget: `mark ${fix.target ?? ""} on ${fix.machine} for reinstallation`,
                 register: `reset the pod network of ${fix.machine} and restart its kubelet, which registers the Node`,
-                "grant-admin": `recreate the ClusterRoleBinding kubeadm:cluster-admins from ${fix.machine}`,
+                "grant-admin": `recreate the ClusterRoleBinding kubeadm:cluster-admins with kubectl on ${fix.machine}`,
             }[fix.action];
         case "etcd":
             return "compact etcd, defragment one member at a time, and clear the NOSPACE alarm";

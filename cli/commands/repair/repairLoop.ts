@@ -2,7 +2,7 @@ import { exitCodes, type Finding, findingsText, healthOf } from "../../health/fi
 import type { Fix } from "../../health/fix";
 import { describeFix, planRepair } from "./plan";
 
-/** The operations on a cluster that a repair uses. */
+/** The cluster operations that `repairLoop` needs. */
 export interface Repairable {
     check(): Promise<readonly Finding[]>;
     /** Asks the user for confirmation. If it returns false, the repair stops without changing anything. */
@@ -13,7 +13,7 @@ export interface Repairable {
     say(text: string): void;
 }
 
-/** One repair can reveal more damage: the addons, for example, are unknown while the API server is down. */
+/** A repair may take several rounds. For example, addons can be checked only once the API server is back up. */
 const mostRounds = 4;
 /** The maximum number of health checks while waiting for the cluster to recover after a round of fixes. */
 const mostChecks = 30;

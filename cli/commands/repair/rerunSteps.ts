@@ -15,16 +15,17 @@ import { pendingChanges } from "./pendingChanges";
 import type { Target } from "./target";
 
 /**
- * Reruns Command resources with `pulumi up --replace`, so that the usual order, quorum checks and lock apply. `paths`
- * are the API paths of the objects to restore. Throws if the update would also change something else.
+ * Reruns Pulumi Command resources with `pulumi up --replace`, which gives a repair the same ordering, quorum checks and
+ * locking as a normal update. `paths` are the API paths of the Kubernetes objects to restore. Throws if the update
+ * would also change something else.
  */
 export async function rerunSteps(steps: readonly string[], paths: readonly string[], target: Target): Promise<void> {
     const { stack, access, described, say } = target;
     const urns = steps.flatMap((step) => described.inventory?.urnOf(step) ?? []);
     const objects = described.inventory?.objects.filter(({ path }) => paths.includes(path)) ?? [];
     if (objects.some(({ manager }) => manager === "kubeadm")) {
-        // Removing these checksums makes a control plane's `settle` script rerun kubeadm's phases the next time that it
-        // runs, whether in this repair or in a later update.
+        // Without these checksum annotations, settle.sh reruns kubeadm's phases the next time it runs on a control
+        // plane, whether in this repair or in a later update.
         await patchObject(access, pathOf(stubOf("ConfigMap", "kubeadm-config")), () =>
             withoutAnnotations("pulumi-kubeadm/described", "pulumi-kubeadm/addons"),
         );
@@ -44,7 +45,7 @@ export async function rerunSteps(steps: readonly string[], paths: readonly strin
 }
 
 async function refuseOtherChanges({ stack }: Target, urns: readonly string[]): Promise<void> {
-    // Preview without --replace, which would make the plan list all inputs of the replaced Commands as new.
+    // Do not pass --replace to the preview: the plan would then list every input of the replaced resources as new.
     const preview = await previewStack(stack);
     const { refused } = reviewOf(stack.name, preview);
     if (refused.length > 0 || preview.plan === undefined) {
@@ -55,7 +56,7 @@ async function refuseOtherChanges({ stack }: Target, urns: readonly string[]): P
         const flags = urns.map((urn) => ` --replace ${quote(urn)}`).join("");
         throw new Error(
             `the repair did not run pulumi up, because the update would also change ${pending.slice(0, 3).join(", ")}${pending.length > 3 ? " and more" : ""}.\n` +
-                "See npm run review. Revert or apply those changes, then repair again.\n" +
+                "To see those changes, run npm run review. Revert or apply them, then repair again.\n" +
                 `If that update fails because of the unrepaired problems, run: npm start --${flags}`,
         );
     }

@@ -14,7 +14,7 @@ export const reviewCommand: CommandDefinition = {
     ],
     exitCodes: {
         0: "the update can be applied",
-        1: "the update is refused, or differs from the saved review given with --against",
+        1: "the update would be rejected, or differs from the saved review given with --against",
         2: "the review failed",
     },
     errorCode: 2,
@@ -28,7 +28,7 @@ export const reviewCommand: CommandDefinition = {
         ]) {
             command.addOption(option.conflicts(formats.filter((name) => name !== option.name())));
         }
-        command.option("--save <file>", "also save the review, for --against and up --reviewed");
+        command.option("--save <file>", "also save the review to this file, for use with --against or up --reviewed");
     },
     run: async (stack, command) => (await import("./main.js")).review(stack, command.opts<ReviewOptions>()),
 };

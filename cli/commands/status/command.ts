@@ -7,7 +7,7 @@ export const statusCommand: CommandDefinition = {
     name: "status",
     summary: "check the health of the cluster",
     description:
-        "Queries the cluster's machines and API server, prints their health, and writes it to status.html below .state/STACK. Changes nothing in the cluster.",
+        "Queries the cluster's machines and API server, prints their health, and writes it to .state/STACK/status.html. Changes nothing in the cluster.",
     examples: [
         ["--stack prod", "Show the health of nodes, etcd, load balancers and certificates"],
         ["--json --certificate-days 60", "Print JSON, and report certificates that expire within 60 days"],

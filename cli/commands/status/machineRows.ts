@@ -68,7 +68,7 @@ export function certificateRows(
 export interface SnapshotRow {
     readonly machine: string;
     readonly health: Health;
-    /** The timer's state and the result of its last run, as systemd reports them; empty without a schedule. */
+    /** The state of the systemd snapshot timer and the result of its last run; empty if no snapshots are scheduled. */
     readonly schedule: string;
     readonly lastRun: string;
     /** When the newest snapshot was taken, in ISO 8601; empty when there is none. */

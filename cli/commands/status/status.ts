@@ -30,7 +30,7 @@ export interface Status {
     readonly at: string;
     readonly health: Health;
     readonly exitCode: number;
-    /** Most severe first. `isRepairable` is present if the command `repair` fixes the problem. */
+    /** The problems found, most severe first. `isRepairable` marks those that `npm run repair` can fix. */
     readonly findings: readonly (Omit<Finding, "fixes" | "preventsRepair"> & { readonly isRepairable?: true })[];
     readonly nodes: readonly NodeRow[];
     readonly etcd: readonly MemberRow[];
@@ -45,7 +45,7 @@ export interface Status {
     readonly drift: readonly DriftRow[];
 }
 
-/** Computes the status from the desired and the observed state. `more` are findings besides those of the health rules. */
+/** Computes the status by comparing the desired and the observed state. `more` holds extra findings to include. */
 export function statusOf(
     stack: string,
     described: Described,

@@ -13,18 +13,18 @@ import { memberOn } from "../../health/rules/etcd";
 import type { Facts } from "../../stack/cluster";
 import { type Described, versionOf } from "../../stack/described";
 
-/** What would make `pulumi up` refuse the upgrade to this version, besides the findings of the health rules. */
+/** The problems that would block an upgrade to Kubernetes version `to`. General health is checked separately. */
 export function upgradeFindings(to: string, facts: Facts, described: Described, seen: Observation): Finding[] {
     const from = versionOf(described);
     const { etcdMinimum } = partsOf(to);
     const oldEtcd = described.etcdMembers.flatMap((name) => {
         const { version = "" } = memberOn(name, seen) ?? {};
         return version !== "" && compareVersions(version, etcdMinimum) < 0
-            ? `${name} runs etcd ${version}, and at least ${etcdMinimum} is required; run npm start with the current version first`
+            ? `${name} runs etcd ${version}, and at least ${etcdMinimum} is required; run npm start before you change kubernetesVersion`
             : [];
     });
-    // The settings in the stack outputs omit secrets, such as files, which causes false validation errors. So ignore
-    // the errors that also occur with the running version.
+    // The stack outputs omit secret settings, such as `files`, so validating them gives false errors. To filter those
+    // out, ignore any error that also occurs with the running Kubernetes version.
     const withoutVersions = (text: string): string => text.replaceAll(/\b1\.\d+[\w.-]*/g, "");
     const known = settingProblems(facts, from).map(withoutVersions);
     const settings = settingProblems(facts, to).filter((text) => !known.includes(withoutVersions(text)));

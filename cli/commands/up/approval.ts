@@ -14,7 +14,7 @@ const updateOnlySwitches = ["-f", "--skip-preview", "--continue-on-error", "--st
 /** Reads the saved review that `--reviewed` names. Throws if it is missing, or if Pulumi flags are given as well. */
 export function readReviewed(file: string, stack: Stack, [flag]: readonly string[]): Review {
     if (!existsSync(file)) {
-        throw new Error(`--reviewed: ${file || '""'} cannot be read; npm run review -- --save FILE writes one`);
+        throw new Error(`--reviewed: ${file || '""'} cannot be read; create it with npm run review -- --save FILE`);
     }
     if (flag !== undefined) {
         throw new Error(`${flag} cannot be combined with --reviewed: the review covers the whole update`);
@@ -30,13 +30,16 @@ export async function requireReviewedUpdate(stack: Stack, reviewed: Review): Pro
     console.error("The planned changes match the saved review.");
 }
 
-/** Shows the planned changes, and asks for confirmation if any is irreversible. Throws if refused or not confirmed. */
+/**
+ * Shows the planned changes, and asks for confirmation if any is irreversible. Throws if the preview fails or the user
+ * does not confirm.
+ */
 export async function confirmUpdate(stack: Stack, flags: readonly string[]): Promise<void> {
     console.error(`Previewing the update of stack ${stack.name}.`);
     const review = await reviewStack(stack, previewFlags(flags)).catch((error: unknown) => {
         console.error(error instanceof Error ? error.message : error);
         throw new Error(
-            "the review failed, so nothing was changed; npm start -- --yes updates without a review or confirmation",
+            "the review failed, so nothing was changed; to skip the review and confirmation, run npm start -- --yes",
         );
     });
     process.stderr.write(text(review));

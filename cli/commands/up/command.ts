@@ -7,7 +7,7 @@ export const upCommand: CommandDefinition = {
     name: "up",
     summary: "create or update the cluster (npm start)",
     description:
-        "Checks this computer, installs what is missing, runs pulumi up and writes the kubeconfig. In a terminal, on the platforms hosts and aws, it first shows the planned changes and asks before an irreversible change.",
+        "Checks this computer, installs what is missing, runs pulumi up and writes the kubeconfig. If platform is 'hosts' or 'aws' and it runs in a terminal, it first shows the planned changes and asks before an irreversible change.",
     examples: [
         ["", "Create the cluster of stack dev"],
         ["--stack prod --reviewed review.json", "Apply exactly what was reviewed"],
@@ -22,7 +22,7 @@ export const upCommand: CommandDefinition = {
             .argument("[flags...]", "passed to pulumi up")
             .allowUnknownOption()
             .option("-y, --yes", "skip the review and the confirmation prompt")
-            .option("--reviewed <file>", "stop unless the update matches this review, saved with review --save")
+            .option("--reviewed <file>", "update only if the changes match this file, written by review --save")
             .addOption(new Option("--dry-run").hideHelp());
         addSourceOptions(command);
     },

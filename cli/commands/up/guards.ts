@@ -48,7 +48,7 @@ export function warnOfStateInCheckout(stack: Stack, { platform }: StackSummary):
     const folder = path === undefined ? "" : resolve(stack.project, path);
     if (platform !== "local" && `${folder}/`.startsWith(`${stack.project}/`)) {
         say(
-            `warning: the state of stack ${stack.name} is inside this checkout, in ${folder}. git clean -x deletes it, and without it the cluster cannot be managed. Back it up, or move it to another backend (docs/tasks/state.md).`,
+            `warning: the state of stack ${stack.name} is inside this checkout, in ${folder}. Running git clean -x would delete the state, and without it the cluster cannot be managed. Back it up, or move it to another backend (docs/tasks/state.md).`,
         );
     }
 }

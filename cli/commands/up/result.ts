@@ -32,7 +32,7 @@ export async function showResult(stack: Stack): Promise<void> {
     const [edit, stop] =
         cluster.facts.adoption === "observe"
             ? [
-                  "manage      the cluster is only observed; set adoption to manage in",
+                  "manage      updates do not change the nodes yet; set adoption to manage in",
                   `detach      ${npm} stop, which leaves the cluster running`,
               ]
             : ["change      edit", `stop        ${npm} stop`];

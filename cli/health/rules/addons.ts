@@ -6,7 +6,7 @@ import type { Rule } from "./rule";
 /** How long a pod may take to start on a node that has just joined. */
 const startMilliseconds = 120_000;
 
-/** Addons whose two replicas need different nodes. The second replica stays Pending if only one node is available. */
+/** Addons whose two replicas must run on different nodes. With only one available node, one replica stays Pending. */
 const spread = /^(coredns|pulumi-kubeadm-metrics-server)-/;
 
 function canRunAddons({ isReady, isSchedulable, taints }: NodeObject): boolean {

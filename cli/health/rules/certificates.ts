@@ -10,7 +10,7 @@ export function daysBetween(from: Date, to: Date): number {
     return Math.floor((to.getTime() - from.getTime()) / dayMilliseconds);
 }
 
-/** The certificates on all machines, and the one in the stack's kubeconfig, which is listed under "cluster". */
+/** Lists the certificates on all machines, plus the kubeconfig's client certificate (with `machine: "cluster"`). */
 export function certificatesOf(
     { machines }: Described,
     seen: Observation,
@@ -48,7 +48,7 @@ function expiry(days: number, end: Date): string {
 
 /** How to renew a certificate, by its path. The first match applies. */
 const renewals: readonly (readonly [RegExp, string])[] = [
-    [/^kubeconfig$/, "npm start reissues the certificate in the last month before it expires"],
+    [/^kubeconfig$/, "to reissue the certificate, run npm start in the last month before it expires"],
     [
         /\/kubelet-[a-z]+-current\.pem$/,
         "the kubelet should renew this certificate automatically; see journalctl -u kubelet for the cause",
@@ -56,7 +56,7 @@ const renewals: readonly (readonly [RegExp, string])[] = [
     [/\/(?:[a-z-]*-)?ca(?:-signer)?\.crt$/, "rotate all keys before the CA expires (docs/tasks/keys.md)"],
     [
         /^\/etc\/kubernetes\/(?:pki\/(?:kubelet|apiserver|apiserver-[a-z]+-client|front-proxy-client|etcd\/[a-z-]+)\.crt|[a-z-]+\.conf)$/,
-        "npm start renews certificates that expire within renewCertificatesBefore days",
+        "run npm start to renew certificates that expire within renewCertificatesBefore days",
     ],
     [/^\/etc\/kubernetes\//, "kubeadm does not manage this certificate; replace it yourself"],
 ];

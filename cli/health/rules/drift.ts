@@ -21,7 +21,7 @@ export const driftRule: Rule = ({ machines }, seen) =>
                     section: "drift",
                     subject,
                     what: "cannot be checked for drift, because no file checksums are saved on it",
-                    repair: "npm start records the checksums the next time it reconfigures this machine",
+                    repair: "the checksums will be saved the next time npm start reconfigures this machine",
                 },
             ];
         }
@@ -35,8 +35,8 @@ function changed(machine: DescribedMachine, { path, state }: ChangedFile): Findi
             severity: "note",
             section: "drift",
             subject,
-            what: `${path} is a static pod that is not in the configuration`,
-            repair: `the kubelet runs every manifest in that folder, including backup copies; if you do not want this pod: mv ${quote(path)} /root, on the machine`,
+            what: `${path} is a static pod manifest that is not in the configuration`,
+            repair: `the kubelet runs every manifest in that folder, including backup copies; if you do not want this pod, run mv ${quote(path)} /root on the machine`,
         };
     }
     return {
@@ -46,7 +46,7 @@ function changed(machine: DescribedMachine, { path, state }: ChangedFile): Findi
         what: state === "missing" ? `${path} is missing` : `${path} was changed`,
         ...repairedBy(
             [rerun(machine, path.endsWith("/keepalived.conf") ? "address" : "settle")],
-            "to keep a change, put it into the configuration",
+            "to keep the change instead, add it to the stack configuration",
         ),
     };
 }

@@ -7,7 +7,7 @@ import type { Rule } from "./rule";
 
 const quotaWarningRatio = 0.8;
 
-/** Reports etcd members that are unhealthy, missing or unexpected, alarms, and databases near their quota. */
+/** Reports etcd alarms, databases near their quota, and members that are unhealthy, missing or unexpected. */
 export const etcdRule: Rule = (described, seen) => {
     const answering = answeringMembers(described, seen);
     return [
@@ -119,7 +119,7 @@ function listFindings({ etcdMembers }: Described, answering: readonly [string, E
                 name === ""
                     ? "is a member of etcd that never started"
                     : "is a member of etcd, but not in the configuration",
-            repair: `if the member is left over from an earlier machine: env $(cat /usr/local/lib/pulumi-kubeadm/etcd-snapshot.conf) etcdctl member remove ${hex(id)}, on ${answering[0]?.[0] ?? ""}`,
+            repair: `if the member is left over from an earlier machine, run this on ${answering[0]?.[0] ?? ""}: env $(cat /usr/local/lib/pulumi-kubeadm/etcd-snapshot.conf) etcdctl member remove ${hex(id)}`,
         }));
     const learners = members
         .filter(({ name, isLearner }) => isLearner && etcdMembers.includes(name))

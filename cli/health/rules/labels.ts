@@ -6,7 +6,10 @@ import { repairedBy, rerun } from "../fix";
 import { valueOf } from "../result";
 import type { Rule } from "./rule";
 
-/** The labels and taints that a Node must have. Includes kubeadm's control-plane label, which scripts select by. */
+/**
+ * The labels and taints that a Node must have. Includes kubeadm's control-plane label, because this project's scripts
+ * use it as a selector.
+ */
 export function requiredSettings({ inventory }: Described, { name, role }: DescribedMachine): NodeSettings {
     const { labels = {}, taints = [] } = inventory?.nodes.get(name) ?? {};
     const ofRole = role === "control-plane" ? { "node-role.kubernetes.io/control-plane": "" } : {};

@@ -20,7 +20,7 @@ export const lostMachineRule: Rule = (described, seen) => {
         );
         const what = isBlank(described, seen, subject)
             ? "the machine was reinstalled or reset: it has neither certificates nor the file that marks it as part of this cluster"
-            : lost && `${lost} is missing, as after kubeadm reset`;
+            : lost && `${lost} is missing, possibly due to kubeadm reset`;
         const repair = advice(machine, 2 * intact.length > etcdMembers.length);
         const blocks = role === "worker" ? {} : { preventsRepair: true as const };
         return what === undefined
@@ -29,7 +29,7 @@ export const lostMachineRule: Rule = (described, seen) => {
     });
 };
 
-/** Whether a machine's certificates, its saved checksums and its cluster ownership file are all missing. */
+/** Whether a machine was wiped: it has no certificates, no saved checksums and no file marking it as in a cluster. */
 function isBlank({ claimsMachines }: Described, seen: Observation, name: string): boolean {
     const report = claimsMachines && reportOf(seen, name);
     return (

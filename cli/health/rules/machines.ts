@@ -33,7 +33,7 @@ function unreachable({ name, machineName = name, role }: DescribedMachine, seen:
         severity: "unknown",
         section: sectionOf(role),
         subject: name,
-        what: `no report over SSH: ${result !== undefined && "problem" in result ? result.problem : "the machine was not queried"}`,
+        what: `SSH check failed: ${result !== undefined && "problem" in result ? result.problem : "the machine was not queried"}`,
         repair: `check that the machine is running and reachable; the stack output sshCommands shows how to log in${lost}`,
     };
 }
@@ -55,7 +55,7 @@ function services(machine: DescribedMachine, report: MachineReport): Finding[] {
         const finding = { severity: "wrong", section: sectionOf(role), subject: name } as const;
         const start = [{ kind: "machine", machine: name, action: "start", target: service.name }] as const;
         if (state !== "active") {
-            const advice = `journalctl -u ${service.name} shows why it stopped`;
+            const advice = `for the cause, run journalctl -u ${service.name} on the machine`;
             return [{ ...finding, what: `${service.name} is not running (${state})`, ...repairedBy(start, advice) }];
         }
         if (installed !== "" && running !== "" && installed !== running) {

@@ -56,7 +56,7 @@ function withoutRules(node: string, lost: string, { name, namespace }: typeof ku
         subject: node,
         what: `the netfilter rules of ${name} are missing, so this node's pods cannot reach ${lost}`,
         repair:
-            `the rules are restored within a minute after a firewall reload; otherwise see ` +
+            `if a firewall reload removed the rules, they are restored within a minute; otherwise see ` +
             `npm run kubectl -- logs --namespace ${namespace} --selector k8s-app=${name} --prefix`,
     };
 }
@@ -69,7 +69,7 @@ function notEnforced(node: string): Finding {
         what: "NetworkPolicies are not enforced on this node",
         repair:
             "npm run kubectl -- logs --namespace kube-system --selector k8s-app=network-policies --container network-policies " +
-            "--prefix; the node's kernel may lack nft_queue",
+            "--prefix; the node may lack the kernel module nft_queue",
     };
 }
 

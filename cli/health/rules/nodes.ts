@@ -99,7 +99,7 @@ function uninitialized(nodes: readonly NodeObject[], at: Date): Finding[] {
             section: "nodes",
             subject: name,
             what: "accepts no pods, because no cloud controller has initialized it",
-            repair: "see the pods of the cloud controller manager and their logs: npm run kubectl -- get pods --namespace kube-system",
+            repair: "check the cloud controller manager pods and their logs: npm run kubectl -- get pods --namespace kube-system",
         }));
 }
 
@@ -108,14 +108,14 @@ function shutdown({ name: subject }: DescribedMachine, seen: Observation): Findi
         severity: "note",
         section: "nodes",
         subject,
-        what: "has a shutdownGracePeriod, but a shutdown would not wait for its pods",
-        repair: "systemctl restart kubelet, on the machine; if that does not help, see journalctl -u kubelet --grep shutdown",
+        what: "shutdownGracePeriod is set, but graceful node shutdown is not active",
+        repair: "run systemctl restart kubelet on the machine; if that does not help, see journalctl -u kubelet --grep shutdown",
     };
     return reportOf(seen, subject)?.delaysShutdown === false ? [finding] : [];
 }
 
 function pressureFindings({ name: subject, pressures }: NodeObject): Finding[] {
-    const repair = `npm run kubectl -- describe node ${subject}; while the condition lasts, pods are evicted or no new ones are scheduled`;
+    const repair = `for details, run npm run kubectl -- describe node ${subject}; while the condition lasts, pods are evicted or no new ones are scheduled`;
     return pressures.map((what) => ({ severity: "wrong", section: "nodes", subject, what, repair }));
 }
 
@@ -136,7 +136,7 @@ function conditions(described: Described, nodes: readonly NodeObject[], seen: Ob
                 rerun(machine, "membership"),
             ];
             const isReached = reportOf(seen, subject) !== undefined;
-            const advice = isReached ? repairedBy(fixes) : { repair: "bring its machine back first, or replace it" };
+            const advice = isReached ? repairedBy(fixes) : { repair: "make the machine reachable, or replace it" };
             return [{ ...finding, severity: "wrong", what, ...advice }];
         }
         const broken: Finding = {
@@ -159,7 +159,7 @@ function conditions(described: Described, nodes: readonly NodeObject[], seen: Ob
     });
 }
 
-/** The version of a machine's kubelet: from the machine's SSH report, or from its Node object if there is no report. */
+/** A machine's kubelet version, as read over SSH. Falls back to the version in its Node object. */
 export function kubeletVersion({ name }: DescribedMachine, seen: Observation): string {
     const reported = reportOf(seen, name)?.services.find((service) => service.name === "kubelet")?.running;
     return reported ?? valueOf(seen.api)?.nodes.find((node) => node.name === name)?.kubeletVersion ?? "";
@@ -190,7 +190,7 @@ function versionAdvice(
         return repairedBy(name === "kubelet" ? reinstall(machine, name) : [rerun(machine, "settle")]);
     }
     return {
-        repair: `Kubernetes has no downgrade; set kubernetesVersion to ${running} and run npm start`,
+        repair: `Kubernetes cannot be downgraded; set kubernetesVersion to ${running} and run npm start`,
         preventsRepair: true,
     };
 }

@@ -23,7 +23,7 @@ export function objectPaths({ objects }: Inventory): string[] {
     return [...objects.map(({ path }) => path), statePath, budgetsPath];
 }
 
-/** Reports Kubernetes objects of this program and of kubeadm that were deleted or edited. */
+/** Reports Kubernetes objects that pulumi-kubeadm or kubeadm created and that someone has since deleted or edited. */
 export const objectRule: Rule = ({ inventory }, { objects }) => {
     if (inventory === undefined || objects === undefined) {
         return [];
@@ -60,7 +60,8 @@ function isExpected({ step }: OwnedObject, live: Objects): boolean {
 
 function objectFindings(object: OwnedObject, live: LiveObject | undefined): Finding[] {
     const { title, path, step, manager } = object;
-    // Also rerun the `dns` Command, which runs CoreDNS on each node and waits until kubeadm's addons are ready.
+    // For objects that kubeadm created, also rerun the Pulumi Command `dns`. It deploys CoreDNS on each node and waits
+    // until kubeadm's addons are ready.
     const steps = manager === "kubeadm" ? [step, "dns"] : [step];
     const fixes: Fix[] = [{ kind: "object", path }, ...steps.map((name) => ({ kind: "step" as const, name }))];
     if (live === undefined) {
@@ -89,11 +90,14 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
             "updates keep this edit; to discard it: npm run kubectl -- delete configmap --namespace kube-system coredns; npm run repair";
         return [{ ...drift, severity: "note", what, repair }];
     }
-    const advice = "to keep the edit, add it to the configuration, since an update may also overwrite it";
+    const advice = "to keep the edit, add it to the stack configuration, or a repair or update may overwrite it";
     return [{ ...drift, what, ...repairedBy(fixes, advice) }];
 }
 
-/** Reports a chart's or manifest's workload that has unavailable pods. It is only a note if some are available. */
+/**
+ * Reports unavailable pods in a workload that was installed from a Helm chart or manifest. The severity is only "note"
+ * if at least one pod is available.
+ */
 function unavailableWorkload({ title, manager, manifest }: OwnedObject, live: LiveObject | undefined): Finding[] {
     if (live === undefined || manager !== fieldManager || !workloadKinds.includes(manifest.kind)) {
         return [];

@@ -7,8 +7,8 @@ import type { Rule } from "./rule";
 
 const gibibyte = 1024 ** 3;
 /**
- * Thresholds for free disk space. `ratio` is above the 15 % at which the kubelet starts to evict pods. A disk below
- * `ratio` gets only a note if it still has `bytes` free.
+ * Thresholds for free disk space. A disk is reported when less than 20% is free, before the kubelet starts to evict
+ * pods at 15%. If at least 10 GiB is still free, the severity is only "note".
  */
 const leastFree = { ratio: 0.2, bytes: 10 * gibibyte, inodeRatio: 0.1 };
 const skewSeconds = 5;
@@ -49,7 +49,7 @@ function space(subject: string, { mount, bytes, freeBytes, inodes, freeInodes }:
         ...(lacksInodes ? [`${freeInodes} inodes`] : []),
     ];
     const what = `the file system ${mount} has only ${shortages.join(" and ")} free`;
-    const repair = "delete files or enlarge the disk; du -x, on the machine, shows what fills it";
+    const repair = "delete files or enlarge the disk; to see what uses the space, run du -x on the machine";
     return shortages.length === 0 ? [] : [{ severity, section: "risks", subject, what, repair }];
 }
 
@@ -65,7 +65,7 @@ function clocks({ machines }: Described, seen: Observation): Finding[] {
     return measured.flatMap(({ name: subject, least, most }): Finding[] => {
         const seconds = Math.floor(Math.max(least - latest, earliest - most));
         const what = `the clock is at least ${seconds} s ${least > latest ? "ahead" : "behind"}, so new certificates and tokens may be rejected`;
-        const repair = "timedatectl set-ntp true, on the machine; also check that it can reach its time servers";
+        const repair = "run timedatectl set-ntp true on the machine; also check that it can reach its time servers";
         return seconds > skewSeconds ? [{ severity: "wrong", section: "risks", subject, what, repair }] : [];
     });
 }

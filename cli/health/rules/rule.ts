@@ -4,7 +4,7 @@ import type { Observation } from "../observation";
 
 /** Thresholds that the user can set. */
 export interface Limits {
-    /** A certificate that expires in fewer days is reported. */
+    /** Report certificates that expire in fewer than this many days. */
     readonly certificateDays: number;
     /** The Kubernetes version of a planned upgrade. Anything that would block it gets the severity "wrong". */
     readonly upgradeTo?: string;

@@ -35,7 +35,7 @@ export const snapshotRule: Rule = ({ etcdMembers }, seen) =>
                       {
                           ...finding,
                           what: `the newest snapshot of etcd is ${age} hours old, although the timer is active`,
-                          repair: `systemctl list-timers ${unit}.timer, on the machine, shows the next run; also check the machine's clock`,
+                          repair: `to see when the next snapshot is due, run systemctl list-timers ${unit}.timer on the machine; also check the machine's clock`,
                       },
                   ]
                 : []),
@@ -45,7 +45,7 @@ export const snapshotRule: Rule = ({ etcdMembers }, seen) =>
                       {
                           ...finding,
                           what: `the last scheduled snapshot of etcd failed (${lastRun})`,
-                          repair: `journalctl -u ${unit}, on the machine, shows the cause; usually the disk is full`,
+                          repair: `for the cause, run journalctl -u ${unit} on the machine; usually the disk is full`,
                       },
                   ]),
             ...(lastUpload === "success"
@@ -54,7 +54,7 @@ export const snapshotRule: Rule = ({ etcdMembers }, seen) =>
                       {
                           ...finding,
                           what: `the last upload of etcd's snapshots to S3 failed (${lastUpload})`,
-                          repair: "journalctl -u pulumi-kubeadm-etcd-upload, on the machine, shows the cause; the upload is retried every 5 min",
+                          repair: "for the cause, run journalctl -u pulumi-kubeadm-etcd-upload on the machine; the upload is retried every 5 min",
                       },
                   ]),
         ];

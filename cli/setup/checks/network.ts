@@ -5,7 +5,7 @@ import type { Finding } from "./finding";
 /** A Docker network on this computer. */
 export interface DockerNetwork {
     readonly name: string;
-    /** In CIDR notation. */
+    /** The network's CIDR ranges, such as 172.17.0.0/16. */
     readonly subnets: readonly string[];
 }
 
@@ -25,7 +25,7 @@ const suggestions = ["172.30.0.0/24", "172.29.0.0/24", "172.28.0.0/24", "10.210.
 
 /** This computer's networks. */
 interface Networks {
-    /** Docker's networks, except the cluster's own. */
+    /** All Docker networks except the one that belongs to this cluster. */
     readonly ofDocker: readonly DockerNetwork[];
     readonly routes: readonly Route[];
     /** The computer's own addresses. */

@@ -60,7 +60,7 @@ export function hasValue(text: string, name: string): boolean {
     }
 }
 
-/** This project's keys, without their prefix, and their values. */
+/** The stack file's config entries for this Pulumi project, with the project prefix removed from each key. */
 function ownEntries(file: unknown): [string, unknown][] {
     const config = isMap(file) && isMap(file["config"]) ? file["config"] : {};
     return Object.entries(config).flatMap(([key, value]): [string, unknown][] => {

@@ -100,7 +100,7 @@ function resolveOverlap(outcome: FieldOutcome, _: number, all: readonly FieldOut
         : { field: outcome.field, skipped: `${first.field} already sets ${key} to another value` };
 }
 
-/** Validates the converted keys. Platform rules are skipped, since a kubeadm configuration names no machines. */
+/** Validates the converted config. Skips platform-specific checks, since a kubeadm configuration lists no machines. */
 function problemsOf(config: Settings): readonly string[] {
     const texts = Object.fromEntries(Object.entries(config).map(([key, value]) => [key, rawValue(value)]));
     const hosts = { ...platforms.hosts, rules: () => [] };

@@ -71,7 +71,7 @@ function unwrap(document: Json): SourceDocument[] {
     }
     const allowed = apiVersions.get(kind);
     if (allowed?.includes(apiVersion) === false) {
-        const hint = allowed === kubeadmVersions ? "; kubeadm config migrate converts older files" : "";
+        const hint = allowed === kubeadmVersions ? "; convert older files with kubeadm config migrate" : "";
         throw new Error(`${kind} has apiVersion ${apiVersion}; use ${allowed.join(" or ")}${hint}`);
     }
     return [{ kind, fields }];

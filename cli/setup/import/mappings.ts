@@ -21,7 +21,7 @@ type Mapping = (value: Json, name: string) => Outcome;
  */
 export type Mappings = Readonly<Record<string, Mapping>>;
 
-/** Maps a kubeadm field to the stack config key at `path`, in which `*` stands for the field's name. */
+/** Maps a kubeadm field to a stack config key. A `*` in `path` is replaced with the name of the kubeadm field. */
 function to(path: string, read: (value: Json) => Json = (value) => value, note?: string): Mapping {
     return (value, name) => ({
         to: path.split(".").map((segment) => (segment === "*" ? name : segment)),
@@ -54,7 +54,7 @@ const ownKeys = unneeded("the stack creates the CAs and sends them to the contro
 const ownTimeouts = unneeded("pulumi-kubeadm sets its own timeouts");
 const nodeAddress = skipped('is the machine\'s address; on platform hosts, set it in the "hosts" key');
 const imageTag = skipped("is determined by kubernetesVersion");
-const imageRepository = skipped("cannot be set for one image; use imageRepository or registryMirrors");
+const imageRepository = skipped("cannot be set per image; use imageRepository or registryMirrors");
 const containerdSocket = always(...containerdEndpoints);
 const withoutKubeProxy: Outcome = {
     to: ["kubeProxyMode"],

@@ -2,7 +2,7 @@
 # Checks that each changed addon has a ready pod of its current version.
 # It does not wait for the whole rollout, which takes long in a large cluster and never ends if a node is down.
 
-# The UID and generation of each DaemonSet and Deployment that has passed the check.
+# This file lists the UID and generation of each DaemonSet and Deployment that has passed the readiness check.
 readonly checked_addons=/var/lib/pulumi-kubeadm/checked-addons
 addon_limit_seconds=180
 
@@ -22,7 +22,8 @@ wait_for_changed_addons() {
   write_file "$checked_addons" 0644 "$(cut -d' ' -f1 <<<"$workloads")" || true
 }
 
-# Prints the workloads that kubeadm or this program has written. kube-proxy is first, because the others need it.
+# Prints the DaemonSets and Deployments applied by kubeadm or pulumi-kubeadm. kube-proxy comes first, because the others
+# need it.
 addon_workloads() {
   kubectl get daemonsets,deployments --all-namespaces --show-managed-fields --output \
     'jsonpath={range .items[*]}{.metadata.uid}/{.metadata.generation} {.kind} {.metadata.namespace} {.metadata.name} by {.metadata.managedFields[*].manager} {"\n"}{end}' |
@@ -37,7 +38,8 @@ addon_stays_ready() {
   addon_is_ready "$@"
 }
 
-# addon_is_ready KIND NAMESPACE NAME: also succeeds if no new pod is on a Ready node, as before the CNI is installed.
+# addon_is_ready KIND NAMESPACE NAME: succeeds if an updated pod is ready. It also succeeds if none of the updated pods
+# is on a Ready node, for example because no CNI is installed yet.
 addon_is_ready() {
   local status generation observed desired updated selector manual nodes is_early=0
   status=$(kubectl --namespace "$2" get "$1" "$3" --output \

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Applies an addon's manifest without losing manual edits.
 
-# apply_addon NAME MANIFEST: if someone else has changed one of the manifest's fields, saves the objects first.
+# apply_addon NAME MANIFEST: applies the manifest. If that would overwrite someone else's changes, it first saves a copy
+# of the live objects.
 apply_addon() {
   local errors
   errors=$(apply_objects <<<"$2" 2>&1) && return

@@ -25,7 +25,7 @@ const installChart = new Script(
 export interface AdminClient {
     /** Returns kubectl's stdout, or throws with its stderr. `objects` are passed as `--filename -`. */
     kubectl(args: readonly string[], objects?: readonly KubernetesObject[]): Promise<string>;
-    /** Saves the live objects on the admin machine, and warns that edits are overwritten. */
+    /** Backs up the live objects to the machine that runs kubectl, and warns that manual edits will be overwritten. */
     saveEdits(objects: readonly KubernetesObject[]): Promise<void>;
     download(files: readonly PinnedFile[]): Promise<string[]>;
     helmUpgrade(release: ChartRelease, flags: readonly string[]): Promise<void>;
@@ -63,7 +63,7 @@ export function adminClient(
             KUBECONFIG_TEXT,
         });
     const downloading = (files: readonly PinnedFile[]): Values => ({
-        // NODE selects the lock, so that downloads on this machine never overlap.
+        // The scripts take one lock per NODE value. Use the machine's name, so that its downloads never overlap.
         NODE: admin.name,
         PINS: files.map(({ sha256 }) => sha256),
         ...downloadValues({ ...access, downloads: [...helmDownloads, ...fileDownloads(files)] }),

@@ -47,7 +47,7 @@ export function withNamespaces(
     });
 }
 
-/** An object's identity, in a version that the cluster serves, and its API path. */
+/** A reference to an object, with its API path. Both use an API version that the cluster serves. */
 export interface Located {
     readonly object: KubernetesObject;
     readonly path: string;

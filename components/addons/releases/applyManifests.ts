@@ -68,7 +68,7 @@ function takeoverProblem(name: string, taken: readonly KubernetesObject[], recor
     const owner = records.find((record) => record.name !== name && without(taken, record.objects).length === 0);
     return owner === undefined
         ? `someone else has installed ${titlesOf(taken)}; remove that installation, or remove ${name} from the configuration`
-        : `the entry ${owner.name} manages ${titlesOf(taken)}; first remove them from it in a separate update`;
+        : `the addon ${owner.name} manages ${titlesOf(taken)}; first remove them from that addon in a separate update`;
 }
 
 async function objectsOf(
@@ -105,7 +105,7 @@ async function objectsOf(
         }
     }
     throw new Error(
-        `nothing was applied, because the cluster has no kind ${[...new Set(unknown)].join(", ")}; if another entry installs it, name that entry in \`after\``,
+        `nothing was applied, because the cluster has no kind ${[...new Set(unknown)].join(", ")}; if another entry of charts or manifests installs the CRD, list that entry in \`after\``,
     );
 }
 

@@ -98,7 +98,7 @@ function configMapOf(record: ReleaseRecord): KubernetesObject {
     };
 }
 
-/** Reads kubectl's last JSON document. An attempt that kubectl.sh retried may have printed one before it. */
+/** Parses only the last JSON document in kubectl's output. Earlier ones come from failed attempts that were retried. */
 function itemsOf(output: string): KubernetesObject[] {
     if (!/^\{/m.test(output)) {
         return [];

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Downloads manifests, and prints each as one line of gzip in base64.
+# Downloads manifests, and prints each on one line, gzipped and base64-encoded.
 
 main() {
   local index file

@@ -12,7 +12,7 @@ export async function installChart(release: ChartRelease, api: ClusterApi): Prom
     const before = await revisionsOf(name, namespace, api);
     if (isForeign(name, before) && !isCilium) {
         throw new Error(
-            `nothing was applied, because someone else has installed the Helm release ${namespace}/${name}; uninstall it, or remove the entry`,
+            `nothing was applied, because someone else has installed the Helm release ${namespace}/${name}; uninstall it, or remove the chart from the configuration`,
         );
     }
     const record = { name, chartNamespace: namespace, objects: [] };

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs or upgrades a Helm release, and leaves it in place if that fails.
+# Installs or upgrades a Helm release. A failed release is not rolled back or uninstalled.
 # ARCHIVE is the chart in base64, or empty to download it.
 : "${RELEASE:?}" "${NAMESPACE:?}" "${ARCHIVE?}" "${VALUES[@]:?}" "${FLAGS[@]:?}" "${KUBECONFIG_TEXT:?}"
 

@@ -54,7 +54,7 @@ function valueOf(document: Document): unknown {
     try {
         return document.toJS({ maxAliasCount: 10_000 });
     } catch {
-        throw new Error("an alias cannot be resolved; write a value that begins with * in quotes");
+        throw new Error("a YAML alias cannot be resolved; if a value begins with *, put it in quotes");
     }
 }
 

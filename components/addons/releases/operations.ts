@@ -23,7 +23,7 @@ export async function installRelease(release: Release, client: AdminClient): Pro
     } catch (error) {
         const seen = redact(messageOf(error), release.secrets);
         const repair = /conflicts? with/.test(seen)
-            ? "someone else has changed these fields; revert that, or set forceConflicts: true in the entry"
+            ? "someone else has changed these fields; revert their changes, or set forceConflicts: true for this addon"
             : "fix the cause or revert the change";
         throw failure(
             `${release.name}, while: applying it`,
@@ -73,7 +73,7 @@ async function refuseMove(release: Release, records: readonly ReleaseRecord[], a
     }
 }
 
-/** Formats an error like `fail` in prelude.sh, unless `seen` already has that format. */
+/** Builds an error in the format that `fail` in prelude.sh prints. A message already in that format is kept as is. */
 function failure(subject: string, seen: string, repair: string): Error {
     const lines = seen
         .trim()

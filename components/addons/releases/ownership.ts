@@ -38,8 +38,8 @@ export function foreignObjects(
 }
 
 function hasOtherManager({ kind, metadata: { managedFields = [] } }: KubernetesObject): boolean {
-    // Check only a CRD's `versions`, since installers share only CRDs. Other changes, such as to a PVC or to a CRD's
-    // `conversion`, are routine and do not indicate a new owner.
+    // Only a write to a CRD's `versions` indicates that another installer has taken over. Other writes, such as to a
+    // PVC or to a CRD's `conversion`, are routine.
     return (
         kind === crdKind &&
         managedFields.some(

@@ -1,7 +1,7 @@
 import type { PinnedFile } from "../../../base/addonSoftware";
 import type { KubernetesObject } from "./objects";
 
-/** A chart or a set of manifests that is installed, upgraded and removed as one (ADR 34). Plain data. */
+/** Describes a Helm chart or a set of manifests that is installed, upgraded and removed as a unit (ADR 34). */
 export type Release = ChartRelease | ManifestRelease;
 
 interface Common {
@@ -13,7 +13,7 @@ interface Common {
     readonly timeoutSeconds: number;
     /** Whether to overwrite fields that another field manager has changed. */
     readonly forceConflicts: boolean;
-    /** Helm values, or the values of `${NAME}` in manifests. */
+    /** For a chart, secret Helm values. For manifests, the values that replace `${NAME}` placeholders. */
     readonly secrets: Readonly<Record<string, unknown>>;
 }
 
@@ -45,7 +45,7 @@ export interface ManifestRelease extends Common {
 export interface DefaultClass {
     readonly kind: "IngressClass" | "StorageClass";
     readonly name: string;
-    /** Further overrides for a cluster that has another class of this kind. */
+    /** Extra overrides to apply if the cluster already has another IngressClass (or StorageClass). */
     readonly besideOthers?: readonly Override[];
 }
 
@@ -57,7 +57,7 @@ export interface Override {
     readonly value: unknown;
 }
 
-/** The settings of the built-in addons. */
+/** The installation options that the built-in addons share. */
 export const builtIn = {
     namespace: "kube-system",
     wait: true,

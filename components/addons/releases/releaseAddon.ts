@@ -22,8 +22,8 @@ export interface ReleaseAddonArgs {
     readonly releaseName: string;
     readonly release: Release | pulumi.Output<Release>;
     /**
-     * Whether the addon is built in. `status` reports manual edits only for those, because a GitOps tool may also
-     * manage the user's charts and manifests.
+     * Whether the addon ships with pulumi-kubeadm. `npm run status` reports manual edits only for built-in addons,
+     * because the user's own charts and manifests may also be managed by a GitOps tool.
      */
     readonly builtIn?: boolean;
     /** What a preview shows. @default the release's source and values */
@@ -32,7 +32,10 @@ export interface ReleaseAddonArgs {
     readonly dependsOn: readonly pulumi.Resource[];
 }
 
-/** An addon that is a `Release`. The stdout of its step lists its objects as JSON, for `status` and `repair`. */
+/**
+ * An addon installed from a Helm chart or from manifests. The stdout of `installed` lists the addon's Kubernetes
+ * objects as JSON, for the `status` and `repair` commands.
+ */
 export class ReleaseAddon extends pulumi.ComponentResource {
     readonly installed: ProgramStep;
 
@@ -66,7 +69,10 @@ export class ReleaseAddon extends pulumi.ComponentResource {
     }
 }
 
-/** A step that works on releases. It runs again when `revision` changes, and after a restore. */
+/**
+ * Declares a Pulumi resource that calls `run` to install or remove charts and manifests. It runs again when `revision`
+ * changes, and after an etcd restore.
+ */
 export function releaseStep(
     name: string,
     {
@@ -91,7 +97,10 @@ export function releaseStep(
     );
 }
 
-/** Pulumi rewrites its state after each step, so larger manifests are shown as a checksum. */
+/**
+ * Previews show only a checksum for manifests with more characters than this. That keeps the Pulumi state small, which
+ * matters because Pulumi rewrites it after every resource operation.
+ */
 const longestDescription = 50_000;
 
 /** The release as YAML for previews, without secrets. */

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from "./objects";
 import { type Override, ownerKey, type Release } from "./release";
 
-/** Applies the overrides, inserts the secrets, and marks each object as the release's. */
+/** Applies the overrides, inserts the secrets, and annotates each object with the name of the release that owns it. */
 export function render(
     objects: readonly KubernetesObject[],
     overrides: readonly Override[],
@@ -51,7 +51,7 @@ export function refuseUnusedSecrets(objects: readonly KubernetesObject[], secret
     }
 }
 
-/** Hides the secrets in a message of kubectl or Helm, also where they are quoted or in base64. */
+/** Redacts secrets from kubectl or Helm output, including their quoted and base64-encoded forms. */
 export function redact(message: string, secrets: unknown): string {
     return leavesOf(secrets)
         .flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1), Buffer.from(secret).toString("base64")])

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs kubectl for a release, with INPUT on its stdin.
-# With SAVES_EDIT, the output is saved as the copy of a manual edit instead of being printed.
+# If SAVES_EDIT is true, the output is not printed but saved, as a backup of manually edited objects.
 : "${ARGUMENTS[@]:?}" "${INPUT?}" "${SAVES_EDIT:?}"
 
 main() {

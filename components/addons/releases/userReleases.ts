@@ -12,12 +12,15 @@ import { refuseUnusedSecrets } from "./render";
 
 export type UserRelease = Release & Pick<AddonEntry, "after">;
 
-/** The kind of the object that stands in for a manifest that is unknown during a preview. */
+/** The `kind` of the placeholder object that a preview uses when a manifest's content is not known yet. */
 export const unknownKind = "Unknown";
 
 const largestFileMebibytes = 32;
 
-/** The entries of `manifests` and `charts` with the content of their files, in order. Throws one error for all problems. */
+/**
+ * Loads the entries of the config keys `manifests` and `charts`, including their files, in installation order. Throws a
+ * single error that lists all problems.
+ */
 export function userReleases(config: ClusterConfig): UserRelease[] {
     const problems: string[] = [];
     const releases = orderedEntries(config).flatMap((entry) => {
@@ -59,7 +62,7 @@ function releaseOf(key: "charts" | "manifests", entry: AddonEntry, secrets: Rele
 function readSource(file: string, key: "charts" | "manifests"): Buffer {
     const stats = statSync(file, { throwIfNoEntry: false });
     if (stats === undefined) {
-        throw new Error(`${resolve(file)} does not exist; use a path that is relative to the project, or absolute`);
+        throw new Error(`${resolve(file)} does not exist; use an absolute path, or one relative to the project folder`);
     }
     if (!stats.isFile()) {
         throw new Error(
@@ -91,6 +94,6 @@ function decode(content: Buffer): string {
     try {
         return new TextDecoder(encodings[content.toString("hex", 0, 2)] ?? "utf-8", { fatal: true }).decode(content);
     } catch {
-        throw new Error("is not text in UTF-8; save it in that encoding");
+        throw new Error("is not UTF-8 text; save it in that encoding");
     }
 }

@@ -15,7 +15,7 @@ export interface FetchSnapshotArgs {
     readonly access: BucketAccess;
     /** The decryption key; undefined if the stack has none. */
     readonly key: string | undefined;
-    /** The keys from before rotations. @default none */
+    /** The decryption keys for snapshots that were taken before a key rotation. @default none */
     readonly olderKeys?: readonly string[];
     /** The local folder for snapshots. */
     readonly backups: string;
@@ -27,7 +27,7 @@ export async function fetchSnapshot({ url, access, key, olderKeys = [], backups 
         const newest = (await listSnapshots(url, access)).at(-1);
         const there =
             newest === undefined
-                ? "no snapshots were found under it either"
+                ? "it is not a folder that contains snapshots either"
                 : `the newest snapshot in this folder is ${newest.url}`;
         throw new Error(`the URL is not a snapshot; ${there}`);
     }

@@ -51,7 +51,7 @@ export class SnapshotUploads extends pulumi.ComponentResource {
     }
 }
 
-/** The text of a machine's `etcd-upload` command. It contains secrets. */
+/** Renders the `etcd-upload` script that is installed on a machine. The script contains secrets. */
 export function uploadCommand(machine: string, destination: Destination, key: string): string {
     const { to, region = defaultRegion, ca = "", login } = destination;
     const { origin, pathname } = new URL(folderUrl(destination));

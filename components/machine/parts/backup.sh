@@ -6,7 +6,8 @@
 readonly snapshot_command=/usr/local/lib/pulumi-kubeadm/etcd-snapshot
 readonly snapshot_unit=pulumi-kubeadm-etcd-snapshot
 
-# install_backup CA CERTIFICATE KEY: the arguments are the paths of etcdctl's TLS client files.
+# install_backup CA CERTIFICATE KEY: installs the etcd snapshot command and its systemd timer. The arguments are the
+# paths of etcdctl's TLS client files.
 install_backup() {
   install_etcd_programs etcdctl etcdutl
   install -d -m 0700 /var/lib/pulumi-kubeadm/etcd-snapshots

@@ -13,7 +13,7 @@ close_connection_later() {
   [[ $(tr '\0' ' ' <"/proc/$shell/cmdline") =~ "sudo --non-interactive timeout ".*" bash -s -- "[a-z]+" "$ ]] || return 0
   # Read SSH_CONNECTION from the session's shell, because sudo removed it from this process's environment.
   connection=$(tr '\0' '\n' <"/proc/$shell/environ" | sed --quiet 's/^SSH_CONNECTION=//p')
-  # A separate process group survives the step's time limit.
+  # Use a separate process group, so that the background job is not killed if the script times out.
   set -o monitor
   close_when_idle "$sshd" "$shell" "$connection" &
 }

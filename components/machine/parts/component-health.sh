@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Health checks for the control plane components on this machine.
 
-# is_healthy COMPONENT: queries the component's health endpoint on loopback. --insecure is needed for their self-signed
-# certificates, and is safe because the request carries no credentials.
+# is_healthy COMPONENT: queries the component's health endpoint on loopback. --insecure is needed because the serving
+# certificate may be self-signed. It is safe because the request carries no credentials.
 is_healthy() {
   local url
   case $1 in

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Keeps a copy of manual edits before a step overwrites them.
+# Keeps a copy of manual edits before `pulumi up` overwrites them.
 
-# save_edit WHAT: saves stdin, and prints a warning that stepWarnings.ts passes on to Pulumi.
+# save_edit WHAT: backs up the manually edited content of WHAT, which it reads from stdin. Prints a warning that
+# stepWarnings.ts passes on to Pulumi.
 save_edit() {
   local copy folder=/etc/kubernetes/pulumi-kubeadm/edits
   copy=$folder/$(date --utc +%Y%m%dT%H%M%SZ)-${1//[^[:alnum:].-]/_}

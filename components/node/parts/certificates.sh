@@ -83,8 +83,8 @@ name_check() {
   fi
 }
 
-# Whether the API server image changes, in which case certificates are renewed as in `kubeadm upgrade`. A missing
-# manifest means that an interrupted run is already past this point.
+# Whether the API server image changes, in which case certificates are renewed as in `kubeadm upgrade`. False if the
+# manifest is missing: an interrupted run then got as far as the restart, which comes after the renewal.
 changes_version() {
   [[ -e $manifests/kube-apiserver.yaml ]] || return 1
   [[ $(grep ' image: ' "$manifests/kube-apiserver.yaml") != "$(grep ' image: ' "$described/kube-apiserver.yaml")" ]]

@@ -32,7 +32,8 @@ install_containerd() {
   write_file "$containerd_record" 0644 "$(for_each_part download)" || true
 }
 
-# Whether the configured releases are installed. Earlier versions of pulumi-kubeadm recorded checksums instead of paths.
+# Whether the configured versions of containerd, runc and the CNI plugins are installed. $containerd_record lists their
+# download paths, or their checksums if an older pulumi-kubeadm wrote it.
 has_containerd() {
   local noted sums
   [[ -x /usr/local/bin/containerd ]] && noted=$(cat "$containerd_record" 2>/dev/null) || return 1

@@ -35,8 +35,8 @@ refuse_dropping_encryption() {
       "set encryptionKeyVersion to $(grep --count secretbox "$file"), then run \`pulumi up\` again"
 }
 
-# Removes old versions of the files from the "controlPlaneFiles" key. Changed files are written to a new folder, so no
-# running pod uses the old ones.
+# Deletes outdated copies of the files configured in `controlPlaneFiles`. Changed files are written to a new folder, so
+# no running pod uses the old copies.
 remove_earlier_files() {
   local folder
   for folder in "$state_folder"/files/*; do
@@ -45,7 +45,7 @@ remove_earlier_files() {
 }
 
 # Pulls the new control plane images before the old pods are stopped, to keep the outage short. Skips images that come
-# from a local mirror folder. A patched image that needs credentials is pulled later, by the kubelet.
+# from a local mirror folder. If a kubeadm patch sets an image that needs credentials, the kubelet pulls it later.
 pull_images() {
   local image missing
   [[ $MIRROR != file://* || $CONFIG == *$'\nimageRepository: '* ]] || return 0

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Moves the kubelet of an adopted kubeadm node from its distribution package to this program's binary and unit.
+# Replaces the deb or rpm kubelet on a node of an adopted kubeadm cluster with this program's binary and systemd unit.
 : "${state_folder:?}"
 
 convert_node() {
   [[ -e $state_folder/unconverted ]] || return 0
-  phase "replacing the packaged kubelet of the adopted node"
+  phase "replacing the kubelet that the package manager installed"
   back_up_kubelet
   install_programs kubelet
-  # The package's drop-in reads flags from /etc/default/kubelet. From now on they come from the stack configuration.
+  # From now on, kubelet flags come from the stack configuration instead of /etc/default/kubelet.
   touch "$state_folder/manages-kubelet-flags"
   reconcile_kubelet_flags
   install_kubelet_unit || true

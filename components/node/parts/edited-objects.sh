@@ -19,8 +19,9 @@ edited_objects() {
       NF > 1 && $1 !~ /^(kubeadm|kubectl-rollout)$/ && $2 !~ /^."f:(replicas|trafficDistribution)":...$/ && !seen[object]++ { print object }'
 }
 
-# Backs up an edited Corefile, because kubeadm resets one that resembles its defaults, even if it names another upstream
-# server. The backup is stored in an annotation, so that any control plane can restore it after an interruption.
+# Backs up the Corefile if it was edited. kubeadm overwrites a Corefile that resembles the default, even if the upstream
+# DNS server differs. The backup is stored in an annotation, so that any control plane can restore it after an
+# interruption.
 save_corefile() {
   local edited data
   edited=$(edited_objects configmap/coredns deployment/coredns)

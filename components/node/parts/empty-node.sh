@@ -72,8 +72,8 @@ budgets_of() {
   join_lines "${found[@]:-in its namespace}"
 }
 
-# Prints a Go template that lists each blocking budget: name, desired healthy pods, current healthy pods and selector
-# labels.
+# Prints a Go template that lists each PodDisruptionBudget that allows no disruption: name, desired healthy pods,
+# current healthy pods and selector labels.
 budget_template() {
   cat <<'TEMPLATE'
 {{range .items}}{{if and .spec.selector (eq (printf "%v" .status.disruptionsAllowed) "0")}}{{.metadata.name}} {{.status.desiredHealthy}} {{.status.currentHealthy}} {{range $key, $value := .spec.selector.matchLabels}}{{$key}}={{$value}},{{end}}{{"\n"}}{{end}}{{end}}

@@ -29,8 +29,8 @@ renew_ended_certificates() {
       "see /var/log/pods on the machine"
 }
 
-# Prints a minimal kubeadm configuration, so that kubeadm does not ask the cluster for it or look up a version on the
-# internet.
+# Prints a minimal kubeadm configuration. Without one, kubeadm would fetch its configuration from the cluster or look up
+# a Kubernetes version on the internet.
 renewal_configuration() {
   echo "apiVersion: kubeadm.k8s.io/v1beta4"
   echo "kind: ClusterConfiguration"

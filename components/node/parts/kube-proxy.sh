@@ -32,9 +32,9 @@ recorded_kube_proxy_mode() {
 # 1.37. Older kube-proxy images crash if the host has nft 1.1.3 or newer, and older kubeadm cannot patch kube-proxy.
 reason_for_iptables() {
   if is_older "$KUBERNETES_VERSION" 1.37; then
-    echo "its nftables mode needs Kubernetes 1.37 or newer"
+    echo "nftables mode needs Kubernetes 1.37 or newer"
   elif is_older "$(uname -r)" 5.13; then
-    echo "its nftables mode needs kernel 5.13 or newer, but this machine runs $(uname -r)"
+    echo "nftables mode needs kernel 5.13 or newer, but this machine runs $(uname -r)"
   elif ! nft list tables >/dev/null 2>&1; then
     echo "the nft command does not work on this machine"
   fi
@@ -46,8 +46,8 @@ is_older() {
 }
 
 # Writes a kubeadm patch with a probe that restarts kube-proxy if a firewall reload has flushed its nftables rules.
-# kube-proxy alone would take up to an hour to notice. A startup probe allows time for the first rules. The user's
-# patches override this one.
+# Without the probe, kube-proxy would take up to an hour to notice. A startup probe gives kube-proxy time to create the
+# rules after it starts. The user's patches override this patch.
 write_rules_probe() {
   local probe='exec: {command: [nft, list, chain, ip, kube-proxy, services]}, timeoutSeconds: 30'
   write_file "$patches_folder/kubeproxydaemonset#own+strategic.yaml" 0600 "spec:

@@ -13,7 +13,8 @@ wait_for_other_control_planes() {
   [[ " $* " != *" etcd "* ]] || wait_for_quorum
 }
 
-# An API server that is already down may restart regardless. Otherwise two broken control planes would block each other.
+# True if the other control planes are healthy, or if the local API server is already down. Without the second case, two
+# broken control planes would wait for each other.
 may_stop_api_server() {
   local pid
   others_are_healthy && return

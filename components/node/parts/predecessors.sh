@@ -36,8 +36,8 @@ clear_predecessor() {
   flock --unlock 8
 }
 
-# Removes all etcd learners, which would block a new one. No other join is running at this point, so any learner is left
-# over from an abandoned join.
+# Removes all etcd learners, because an existing learner would keep this node from joining etcd. No other join is
+# running at this point, so any learner is left over from an abandoned join.
 clear_learners() {
   local members peer
   has_name_suffix || return 0

@@ -64,8 +64,9 @@ check_ports() {
   done
 }
 
-# Checks that the API endpoint is reachable. A refused connection passes, because no API server may be running yet; a
-# timeout fails. Cloud machines retry, because a new load balancer can take minutes to appear in DNS and in this zone.
+# Checks that the API endpoint is reachable. A timeout is an error, but a refused connection is not, because the API
+# servers may not have started yet. Cloud machines retry, because a new load balancer can take minutes to appear in DNS
+# and to serve the machine's availability zone.
 check_endpoint() {
   local host=${ENDPOINT%:*} port=${ENDPOINT##*:} seen attempt attempts=1
   ! command -v cloud-init >/dev/null || attempts=40

@@ -19,7 +19,7 @@ keep_cluster_off_proxy() {
   done
 }
 
-# network_of ADDRESS: prints the CIDR of the interface with this address, which also contains the other nodes.
+# network_of ADDRESS: prints the CIDR of the local subnet that contains ADDRESS. The other nodes are in that subnet too.
 network_of() {
   local found bits base
   found=$(ip -4 -oneline address show to "$1" | awk '{print $4; exit}') || true

@@ -6,8 +6,9 @@
 # Marker file that exists while kube-proxy still needs a restart for a changed configuration.
 readonly kube_proxy_mark=$state_folder/kube-proxy-changes
 
-# Uploads the configuration to kubeadm's ConfigMaps and updates the addons. As in `kubeadm upgrade`, the addons wait
-# until all API servers run the new version. The checksum is written last, so an interrupted run is repeated.
+# Uploads the configuration to kubeadm's ConfigMaps and updates the addons. As in `kubeadm upgrade`, the addons are
+# updated only once all API servers run the new version. A checksum annotation marks the work as done. It is written
+# last, so an interrupted run is repeated.
 reconcile_cluster_config() {
   local recorded
   choose_kube_proxy_mode
@@ -56,8 +57,8 @@ record_config_checksum() {
   annotate_config "pulumi-kubeadm/addons=$(addons_checksum)" "pulumi-kubeadm/described=$(config_checksum)"
 }
 
-# in_kube_system ARGUMENT...: kubectl with retries for a minute, since connections can break after an API server
-# restart.
+# in_kube_system ARGUMENT...: runs kubectl in kube-system. Retries for up to a minute, since connections can break after
+# an API server restart.
 in_kube_system() {
   local errors limit=$((SECONDS + 60))
   until { errors=$(kubectl --namespace kube-system "$@" 2>&1 >&3); } 3>&1; do

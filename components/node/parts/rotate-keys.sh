@@ -28,7 +28,7 @@ rotate_control_plane() {
   fi
   place_files
   if has_other_signer; then
-    phase "reissuing certificates with the active CAs of this rotation phase"
+    phase "reissuing certificates with the current signing CAs"
     mark_all_for_restart
     run_kubeadm certs renew all || explain_kubeadm
   fi
@@ -69,7 +69,7 @@ has_other_signer() {
   return 1
 }
 
-# is_signed_by CA PEM: whether the certificate PEM was signed by the first certificate in CA.crt.
+# is_signed_by NAME CERTIFICATE: whether CERTIFICATE (PEM text) was signed by the first CA in the file NAME.crt.
 is_signed_by() {
   openssl verify -partial_chain -no_check_time -trusted <(sed '/END CERTIFICATE/q' "$pki/$1.crt") <<<"$2" >/dev/null 2>&1
 }
@@ -95,7 +95,7 @@ kubelet_certificate() {
   embedded kubelet client-certificate | grep . || sed --quiet '/BEGIN CERTIFICATE/,/END CERTIFICATE/p' "$kubelet_client"
 }
 
-# Replaces the kubelet's client certificate, which the kubelet itself would keep for most of a year.
+# Replaces the kubelet's client certificate now. The kubelet's own renewal could be many months away.
 reissue_kubelet_certificate() {
   local key request certificate file
   phase "reissuing the kubelet's client certificate"
@@ -107,7 +107,7 @@ reissue_kubelet_certificate() {
     certificate=$(request_certificate "$request")
   fi
   is_signed_by ca "$certificate" ||
-    fail "the kubelet got no certificate from the active CA of this rotation phase" "no controller manager runs with that CA, or node certificates are not approved automatically" \
+    fail "the kubelet did not get a certificate from the current signing CA" "no controller manager runs with that CA, or node certificates are not approved automatically" \
       "see \`kubectl get csr\` and \`npm run status\`, then run \`pulumi up\` again"
   back_up_kubelet
   file=${kubelet_client%current.pem}$(date +%F-%H-%M-%S).pem

@@ -65,8 +65,9 @@ restart_static_pods() {
   rm --recursive --force "$replaced"
 }
 
-# Upgrades the kubelet while the static pods are stopped, because a new kubelet minor version would restart running ones
-# abruptly. If the new kubelet rejects the old configuration, it is rolled back and upgraded later.
+# Upgrades the kubelet while the static pods are stopped, because a kubelet with a new minor version would restart them
+# abruptly if they were running. If the new kubelet rejects the old configuration, the upgrade is rolled back and
+# retried later.
 upgrade_kubelet() {
   ! has_program kubelet || return 0
   back_up_kubelet

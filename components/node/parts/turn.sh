@@ -2,9 +2,9 @@
 # One lock file per node pool, so that only one node of a pool at a time starts to join, drain or leave.
 : "${POOL:?}"
 
-# others_of_pool NAMES [PLACES]: filters the node names on stdin to the other nodes of $POOL. A node's pool follows from
-# its default name, such as worker-1. NAMES translates custom names, as in "db-a=worker-1". If PLACES is given, only
-# nodes with those default names are printed.
+# others_of_pool NAMES [PLACES]: reads node names from stdin, and prints those in $POOL except $NODE. A node's pool is
+# derived from its default name, such as worker-1. NAMES maps custom names to default names, as in "db-a=worker-1".
+# PLACES is an optional list of default names; other nodes are left out.
 others_of_pool() {
   awk -v names="$1" -v places="${2-all}" -v pool="$POOL" -v node="$NODE" '
     BEGIN { count = split(names, words, /[ =]/); for (i = 1; i < count; i += 2) named[words[i]] = words[i + 1] }

@@ -16,7 +16,7 @@ import type { Platform } from "../platform";
 /** The manifests, kubelet settings and IAM policies of the enabled AWS addons. */
 export interface AwsAddons
     extends Required<Pick<Platform, "kubeletArgs" | "addons">>, Pick<Platform, "credentialProvider"> {
-    /** IAM policies by addon name. The first map is for control planes only; the second is for all nodes. */
+    /** IAM policies by addon name: `controlPlanePolicies` for control planes only, `nodePolicies` for all nodes. */
     readonly controlPlanePolicies: Readonly<Record<string, string>>;
     readonly nodePolicies: Readonly<Record<string, string>>;
 }

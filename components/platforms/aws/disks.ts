@@ -40,7 +40,7 @@ export function diskProblems(
             ? []
             : [
                   `awsMachines: ${pool}: disk: ${larger.gibibytes} GiB cannot become ${diskGibibytes}, ` +
-                      `the volume of ${name} cannot shrink; restore the previous value, or create a new cluster: npm stop deletes the current cluster with all its data`,
+                      `because the volume of ${name} cannot shrink; restore the previous value, or delete the cluster and all its data with npm stop, then create a new one`,
               ];
     });
 }

@@ -3,7 +3,7 @@ import { tolerationsOf } from "../../../base/taint";
 export interface EbsArgs {
     readonly clusterName: string;
     readonly region: string;
-    /** Number of control planes, which run the controller. */
+    /** The number of control planes. The EBS CSI controller runs on them. */
     readonly controlPlanes: number;
     /** Taints, as "key=value:Effect" or "key:Effect". */
     readonly controlPlaneTaints: readonly string[];
@@ -90,8 +90,8 @@ export function controllerDeployment(args: EbsArgs): Record<string, unknown> {
                                 "--v=2",
                             ],
                             env: [{ name: "AWS_REGION", value: region }],
-                            // The port listens on localhost only. Declaring the hostPort keeps two replicas off the
-                            // same node.
+                            // The health endpoint listens on localhost only. The hostPort is declared so that two
+                            // replicas are never scheduled on the same node.
                             ports: [{ name: "healthz", containerPort: healthPort, hostPort: healthPort }],
                             livenessProbe: healthz("127.0.0.1"),
                             readinessProbe: healthz("127.0.0.1"),
@@ -164,7 +164,7 @@ export const nodeDaemonSet = {
                         readinessProbe: healthz(),
                         ...memory(40, 256),
                         securityContext: { privileged: true, readOnlyRootFilesystem: true },
-                        // On a drained node, delays shutdown until the volumes are detached.
+                        // When the node is drained, this hook keeps the pod running until the volumes are detached.
                         lifecycle: { preStop: { exec: { command: ["/bin/aws-ebs-csi-driver", "pre-stop-hook"] } } },
                         volumeMounts: [
                             socketMount,

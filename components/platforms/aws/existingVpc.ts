@@ -60,7 +60,7 @@ export function vpcProblems(config: ClusterConfig, seen: VpcInfo | undefined, ex
     );
     const networks = [seen.cidr, ...(exists ? [] : seen.secondaryCidrs)];
     return [
-        ...overlaps(config, networks).map((what) => `${what} of ${vpc.id}; choose subnets that do not overlap`),
+        ...overlaps(config, networks).map((what) => `${what} of ${vpc.id}; choose a CIDR outside the VPC`),
         ...(seen.hasDns
             ? []
             : [
@@ -95,7 +95,7 @@ export function vpcWarnings(config: ClusterConfig, seen: VpcInfo | undefined, ex
     return seen.otherResolvers.length === 0
         ? []
         : [
-              `awsVpc: machines of ${vpc.id} use ${seen.otherResolvers.join(", ")} for DNS, but only the Amazon-provided resolver ` +
+              `awsVpc: machines in ${vpc.id} use ${seen.otherResolvers.join(", ")} for DNS, but only the Amazon-provided resolver ` +
                   "knows the name of the API server; forward that name to the Amazon resolver, or use AmazonProvidedDNS in the DHCP options",
           ];
 }

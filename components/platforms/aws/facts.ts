@@ -59,14 +59,14 @@ function subnetRules(before: AwsFacts, after: AwsFacts): string[] {
 }
 
 /**
- * Refuses a change of subnets, which would replace all machines at once. Starting or ceasing to use the subnets
- * (`before` or `after` is undefined) is allowed.
+ * Refuses a change of subnets, which would replace all machines at once. Allows the change if the cluster did not use
+ * these subnets before or no longer uses them (`before` or `after` is undefined).
  */
 function subnetProblem(field: string, before: string | undefined, after: string | undefined): string[] {
     return before === undefined || after === undefined || before === after
         ? []
         : [
-              `awsVpc: ${field}: ${before} cannot become ${after}, machines and load balancers are in these subnets; ` +
+              `awsVpc: ${field}: ${before} cannot become ${after}, because machines and load balancers use the current subnets; ` +
                   "restore the previous subnets, or create a second stack and move the workloads",
           ];
 }
@@ -76,13 +76,13 @@ function diskRules(disks: readonly ChangedDisk[]): string[] {
         .filter(({ from, to }) => to < from)
         .map(
             ({ pool, names, from, to }) =>
-                `awsMachines: ${pool}: disk: ${from} GiB cannot become ${to}, the volumes of ${names.join(", ")} cannot shrink; ` +
+                `awsMachines: ${pool}: disk: ${from} GiB cannot become ${to}, because the volumes of ${names.join(", ")} cannot shrink; ` +
                 'restore the previous value, or add these machines to the "replace" list in the same edit, ' +
                 "which deletes all data on their disks",
         );
 }
 
-/** Describes what a larger root volume means for the machines that are not replaced. */
+/** Tells the user which machines will have their root volume enlarged in place. */
 function diskEffects(disks: readonly ChangedDisk[]): Effect[] {
     return disks
         .filter(({ from, to }) => to > from)

@@ -13,7 +13,7 @@ export interface AwsIngressArgs {
     readonly network: AwsNetwork;
     readonly zones: readonly string[];
     readonly securityGroupId: pulumi.Input<string>;
-    /** All machines; `spec` selects the targets. */
+    /** All of the cluster's machines. Only those named in `spec.nodes` become load balancer targets. */
     readonly machines: readonly Machine[];
     readonly tags: Tags;
 }
@@ -27,7 +27,8 @@ const targetSettings = {
     preserveClientIp: "false",
     deregistrationDelay: 30,
     connectionTermination: true,
-    // Keep connections to unhealthy targets: a terminating Traefik pod fails the health check but still serves them.
+    // Do not close connections to unhealthy targets. A terminating Traefik pod fails the health check while it is still
+    // serving its open connections.
     targetHealthStates: [{ enableUnhealthyConnectionTermination: false, unhealthyDrainingInterval: 60 }],
     // Only the nodes that run a Traefik pod are healthy.
     healthCheck: {

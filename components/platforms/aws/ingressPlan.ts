@@ -11,7 +11,7 @@ export interface AwsIngressSpec {
     readonly nodes: readonly string[];
     /** The autoscaling pools that can run Traefik. */
     readonly pools: readonly AutoscalingPool[];
-    /** The security groups of these machines and pools. */
+    /** The security groups of all nodes that can run Traefik. */
     readonly nodeGroups: readonly ("controlPlane" | "worker")[];
 }
 

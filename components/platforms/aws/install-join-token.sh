@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Installs a timer that publishes a join token for auto scaling nodes every 30 minutes. An empty JOIN_TOKEN removes the timer.
+# Installs a timer that publishes a new join token every 30 minutes, for use by autoscaling nodes. If JOIN_TOKEN is
+# empty, removes the timer instead.
 : "${JOIN_TOKEN?}"
 
 readonly program=/usr/local/lib/pulumi-kubeadm/join-token

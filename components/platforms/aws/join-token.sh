@@ -31,8 +31,8 @@ revoke() {
   kubectl delete secret "$1" --ignore-not-found >/dev/null
 }
 
-# Revokes the tokens that are older than the grace period. Newer ones are kept, because another control plane may be
-# about to publish one.
+# Revokes join tokens that are more than $grace_minutes minutes old. A newer token is kept, because another control
+# plane may have just created it and be about to publish it.
 revoke_earlier() {
   local made name limit
   limit=$(date --date "-$grace_minutes minutes" +%s)

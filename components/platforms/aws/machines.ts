@@ -207,7 +207,7 @@ function connectionOf(
         user: loginUser,
         privateKey: login.privateKeyOpenssh,
         hostKey: hostKey.publicKeyOpenssh.apply((key) => key.trim()),
-        // An instance boots within two minutes, and each connection attempt takes up to 15 s.
+        // Retry long enough for the instance to boot, which takes up to two minutes. Each attempt takes up to 15 s.
         dialErrorLimit: 40,
         ...(proxy === undefined ? {} : { proxy }),
     };

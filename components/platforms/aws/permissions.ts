@@ -285,5 +285,5 @@ export function uncheckedPermissions(seen: PermissionCheck): string | undefined 
     const { actions, keys } = seen.unclear;
     return actions.length === 0
         ? undefined
-        : `permissions that depend on ${keys.join(", ")} are not checked: ${actions.join(", ")}`;
+        : `permissions that depend on the IAM condition keys ${keys.join(", ")} are not checked: ${actions.join(", ")}`;
 }

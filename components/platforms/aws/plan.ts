@@ -61,7 +61,7 @@ export interface AwsMachineSpec {
     readonly instanceType: string;
     readonly diskGibibytes: number;
     readonly isSpot: boolean;
-    /** How often this machine has been replaced through the config key `replace`. A new value replaces the instance. */
+    /** How many times the config key `replace` has replaced this machine. A new value replaces the instance. */
     readonly generation: number;
 }
 

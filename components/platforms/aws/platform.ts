@@ -207,8 +207,8 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
 
     private ingressBalancer(name: string, spec: AwsIngressSpec, config: ClusterConfig): AwsIngress {
         return new AwsIngress(
-            // The names differ so that changing `awsPublicIngress` creates new target groups. A target group can belong
-            // to only one load balancer.
+            // Name the public and the internal ingress differently, so that changing `awsPublicIngress` creates new
+            // target groups. A target group can belong to only one load balancer.
             spec.isPublic ? `${name}-apps-public` : `${name}-apps`,
             {
                 spec,

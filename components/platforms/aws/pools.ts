@@ -228,8 +228,8 @@ export class AwsPools extends pulumi.ComponentResource {
 const hook = {
     name: "joined",
     lifecycleTransition: "autoscaling:EC2_INSTANCE_LAUNCHING",
-    // If an instance has not joined after this many seconds, AWS terminates it and launches another. One attempt of
-    // self-join.sh always takes less time.
+    // If an instance has not joined after this many seconds, AWS terminates it and launches another. The timeout is
+    // long enough for one complete run of self-join.sh.
     heartbeatTimeout: 3600,
     defaultResult: "ABANDON",
 };

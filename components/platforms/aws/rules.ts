@@ -66,7 +66,7 @@ function zoneRules({ awsZones: zones, controlPlaneNodes }: ClusterConfig): strin
         : [
               zones.length === 0
                   ? `awsZones: platform aws needs 2 or 3 availability zones; ${example}`
-                  : `awsZones: with one zone, a zone outage stops all ${controlPlaneNodes} control planes; use 2 or 3`,
+                  : `awsZones: with one zone, a zone outage stops all ${controlPlaneNodes} control planes; use 2 or 3 zones`,
           ];
 }
 
@@ -126,7 +126,7 @@ export function capacityWarnings(config: ClusterConfig): string[] {
     const room = zoneCapacity(vpc.cidr);
     return needed > room
         ? [
-              `awsVpc: cidr: ${vpc.cidr} has ${room} addresses in a zone; machines, their replacements and the load balancer ` +
+              `awsVpc: cidr: ${vpc.cidr} has ${room} addresses per zone, but while machines are being replaced a zone ` +
                   `may need ${needed}; use a larger CIDR for a new cluster, or fewer machines`,
           ]
         : [];

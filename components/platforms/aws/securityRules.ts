@@ -18,7 +18,7 @@ export type Side = Group | "allowed" | "anybody";
 export interface Rule {
     readonly from: Side;
     readonly to: Side;
-    /** The CIDRs of the source "allowed". @default `awsAllowedCidrs` */
+    /** The source CIDRs, if `from` is "allowed". @default `awsAllowedCidrs` */
     readonly cidrs?: readonly string[];
     readonly protocol: "tcp" | "udp" | "icmp" | "all";
     /** First and last port, or ICMP type and code. Not set for protocol "all". */
@@ -144,7 +144,8 @@ function ingressRules(spec: AwsIngressSpec, bastion: string | undefined): Rule[]
     const balancer = ingressGroup(spec);
     // Machines reach an internet-facing load balancer from public addresses, which no security group matches.
     const insiders: readonly Group[] = spec.isPublic ? [] : ["bastion", ...nodes];
-    // Skip the CIDR of an existing bastion if `insiders` already covers it, because AWS rejects duplicate rules.
+    // An internal load balancer already has a rule for the bastion. Skip the bastion's CIDR in that case, because AWS
+    // rejects duplicate rules.
     const cidrs = spec.cidrs.filter((cidr) => spec.isPublic || cidr !== bastion);
     const tcp = (from: Side, to: Side, port: number, reason: string): Rule => ({
         from,

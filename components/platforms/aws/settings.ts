@@ -153,11 +153,14 @@ export const awsKeys = {
         absent: "none",
         secret: true,
     },
-    /** Whether to add an internet-facing load balancer through which `awsAllowedCidrs` can reach the API server. */
+    /** Whether to add an internet-facing load balancer for the API server. It accepts clients in `awsAllowedCidrs`. */
     awsPublicEndpoint: { type: "boolean", read: trueOrFalse, default: false },
-    /** Whether the load balancer of `ingress` is internet-facing. Changing it changes its DNS name. See [aws.md](aws.md#ingress). */
+    /**
+     * Whether the ingress load balancer is internet-facing. Changing this key gives the load balancer a new DNS name.
+     * See [aws.md](aws.md#ingress).
+     */
     awsPublicIngress: { type: "boolean", read: trueOrFalse, absent: "`false`", example: "true" },
-    /** CIDRs that may connect to ports 80 and 443 of the load balancer of `ingress`. Required with `awsPublicIngress`. */
+    /** CIDRs that may connect to the ingress load balancer (ports 80 and 443). Required with `awsPublicIngress`. */
     awsIngressCidrs: { type: "list of IPv4 CIDRs", read: textList, absent: "`[]`", example: "[0.0.0.0/0]" },
     /** CPU architecture of the EC2 instances: `arm64` or `amd64`. */
     awsArchitecture: { type: "text", read: oneOf(["arm64", "amd64"]), default: "arm64" },
@@ -165,8 +168,8 @@ export const awsKeys = {
     awsImage: { type: "text", read: word, default: "debian-13" },
     /**
      * EC2 settings for each pool, for `etcd` and for `bastion`: `type`, `disk` in GiB and, for workers, `spot`. The
-     * default type is t4g.medium or t3.medium (t4g.small or t3.small for `etcd` and `bastion`). The default disk is 40
-     * GiB (16 for `bastion`).
+     * default type is t4g.medium on arm64 and t3.medium on amd64 (t4g.small and t3.small for `etcd` and `bastion`). The
+     * default disk is 40 GiB (16 for `bastion`).
      */
     awsMachines: {
         type: "map",

@@ -4,7 +4,7 @@ import { yamlDocument } from "../../../base/yamlDocument";
 const etcdDisk = new Script("components/platforms/aws/etcd-disk.sh");
 const etcdDiskPath = "/usr/local/sbin/pulumi-kubeadm-etcd-disk";
 
-/** The SSH user for both this program and operators. */
+/** The SSH user that both Pulumi and cluster administrators log in as. */
 export const loginUser = "admin";
 
 // Raise sshd's connection limits, because in a large cluster many Pulumi commands connect through the bastion at once.
@@ -53,8 +53,8 @@ export function userData(args: UserDataArgs): string {
 }
 
 /**
- * cloud-init user data for EC2 instances. Users' programs get the same text from `machineUserData({ revision: 2 })`, so
- * changing it would replace their machines. Add a new revision instead.
+ * cloud-init user data for EC2 instances. Do not change the text: `machineUserData({ revision: 2 })` returns it to
+ * users' own Pulumi programs, so a change would replace their machines. Add a new revision instead.
  */
 export function instanceUserData(args: UserDataArgs): string {
     const config = cloudConfig(args);

@@ -19,7 +19,7 @@ main() {
   phase "claiming the machine"
   read_claim
   if is_orphaned_claim; then
-    phase "removing the ownership file that an interrupted update of ${claimed_by% *} left"
+    phase "removing the ownership file left by an interrupted update of ${claimed_by% *}"
     clear_machine
     read_claim
   fi
@@ -33,7 +33,7 @@ refuse_claimed_machine() {
   [[ ${claimed_by% *} != "${CLUSTER% *}" ]] ||
     fail "the machine belongs to the cluster $claimed_by, but this stack's state has the id ${CLUSTER##* }" \
       "the Pulumi state that created the cluster is missing, another backend or stack is selected, or the component was renamed or moved" \
-      "leave the machine as it is; select the original backend and stack, or restore the state (docs/tasks/state.md); for a renamed or moved component, revert that or set the resource option \`aliases\`"
+      "leave the machine as it is; select the original backend and stack, or restore the state (docs/tasks/state.md); if you renamed or moved the component, undo the change or set the resource option \`aliases\`"
   fail "the machine belongs to the cluster $claimed_by" "another stack uses the machine, or the stack or component was renamed" \
     "use another machine, or revert the rename (a renamed component needs \`aliases\` and its old clusterName); removing the machine from the other stack frees it, but deletes its etcd data and snapshots"
 }
@@ -41,12 +41,12 @@ refuse_claimed_machine() {
 take_machine() {
   await_address
   if [[ -n $claimed_as ]]; then
-    # Refuse to give a machine another node name while it runs etcd. The preview cannot check this until the first
-    # `pulumi up` has completed.
+    # Refuse to give a machine another node name while it runs etcd. `pulumi preview` also detects such a rename, but
+    # only after the first successful `pulumi up`.
     [[ $claimed_for == "$NODE" ]] || ! pidof etcd >/dev/null ||
       fail "the machine is already in use as $claimed_for, and runs an etcd member" "the \"hosts\" key now lists the machine under another name" \
         "list this machine as $claimed_for again, and use another for $NODE; if $claimed_for has already been replaced, stop etcd on this machine"
-    phase "resetting the machine, which was not cleaned up after its use as $claimed_for"
+    phase "resetting the machine, which still has leftovers from when it was $claimed_for"
     clear_machine
     claimed_by=""
   fi
@@ -76,8 +76,8 @@ is_ours() {
   [[ $claimed_by == "$CLUSTER" && $claimed_for == "$NODE" ]]
 }
 
-# Whether the ownership file is a leftover of an interrupted `pulumi up`: it has this cluster's name, but nothing was
-# installed. Such a file may be overwritten, since no `pulumi destroy` would ever remove it.
+# Whether the ownership file is a leftover of an interrupted `pulumi up`: it contains this cluster's name with a
+# different id, and nothing was installed. Such a file may be overwritten, since no `pulumi destroy` would remove it.
 is_orphaned_claim() {
   local record
   [[ ${claimed_by% *} == "${CLUSTER% *}" && $claimed_by != "$CLUSTER" && ! -e $haproxy_ca ]] || return 1
@@ -89,7 +89,7 @@ is_orphaned_claim() {
 release() {
   read_claim
   if ! is_ours; then
-    echo "$NODE: the machine is not this cluster's $NODE, so it was not reset"
+    echo "$NODE: the machine is not claimed by this cluster as $NODE, so it was not reset"
     return
   fi
   clear_machine

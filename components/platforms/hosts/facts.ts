@@ -8,7 +8,7 @@ import { dualStackHosts } from "./rules";
 
 /** Settings of the `hosts` platform, saved as a stack output so that the next `pulumi up` can detect changes. */
 export interface HostsFacts extends PlatformFacts, MachineIdentities {
-    /** The host at which the operator reaches the load balancer, if the cluster has one. */
+    /** The DNS name or IP address at which users reach the load balancer, if the cluster has one. */
     readonly loadBalancerHost?: string;
     /** The virtual IP, if there is one. */
     readonly virtualAddress?: string;
@@ -50,7 +50,7 @@ function addressChanges(before: HostsFacts, after: HostsFacts): PlatformChanges 
             ? []
             : effectOn(
                   holders(after),
-                  `one of these machines at a time holds the virtual IP ${after.virtualAddress}`,
+                  `these machines provide failover for the virtual IP ${after.virtualAddress}`,
                   "virtualAddress",
               )),
     ];

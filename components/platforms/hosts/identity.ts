@@ -4,7 +4,7 @@ import type { PlatformFacts } from "../platformDefinition";
 import { usedHosts } from "./rules";
 import type { HostSettings } from "./settings";
 
-/** Values saved in the stack outputs, by which the next `pulumi up` detects a replaced or reinstalled machine. */
+/** Values saved in the stack outputs so that the next `pulumi up` can detect a replaced or reinstalled machine. */
 export interface MachineIdentities extends Pick<PlatformFacts, "machines"> {
     /** The last value of each host's optional `identity` field, which changes when the server is rebuilt. */
     readonly identities?: Readonly<Record<string, string>>;
@@ -13,8 +13,8 @@ export interface MachineIdentities extends Pick<PlatformFacts, "machines"> {
 }
 
 /**
- * Used in place of a host's `identity` field while that is unknown in a preview. The preview then assumes that the
- * server is rebuilt.
+ * A placeholder for a host's `identity` field when the value is not yet known during a preview. The preview then
+ * assumes that the server will be rebuilt.
  */
 export const pendingIdentity = "known-by-the-update";
 
@@ -72,8 +72,8 @@ export function machineIdentities(
 }
 
 /**
- * The SSH connection to a configured machine; undefined if there is no such machine or it is yet to be created or
- * rebuilt.
+ * The SSH connection to a machine in `hosts`. Undefined if the machine is not listed, or if Pulumi still has to create
+ * or rebuild it.
  */
 export function configuredConnection(config: ClusterConfig, name: string): Connection | undefined {
     const { hosts, hostsKey: privateKey, hostsBastion: bastion = name } = config;

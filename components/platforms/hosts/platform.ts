@@ -37,14 +37,17 @@ export interface HostSpec extends HostInputs {
     readonly name: string;
     readonly role: Role;
     readonly pool: string;
-    /** How often this machine has been replaced through the config key `replace`. */
+    /** How many times this machine has been replaced through the config key `replace`. */
     readonly generation: number;
     /**
-     * The machine's original id, made of its SSH host key and `identity` field. It survives a change of the host key.
-     * @default its host key
+     * The machine's id, built from the SSH host key and `identity` field that it had when it was added. The id stays
+     * the same if the host key changes later. @default the current host key
      */
     readonly claimedAs?: string | undefined;
-    /** Set for a machine of an adopted cluster. With "observe", no ownership file is written to the machine. */
+    /**
+     * The value of the config key `adoption`, if this machine was adopted with an existing cluster. If the value is
+     * "observe", the stack does not mark the machine as its own.
+     */
     readonly adoption?: ClusterConfig["adoption"];
 }
 
@@ -189,8 +192,8 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
         this.loadBalancers = args.admin.role === "load-balancer" ? [this.admin, ...second] : [];
         this.machines = args.nodes.map((spec) => machine(spec, over));
         const shares = args.admin.adoption === "observe" ? [] : this.shareAddress(args);
-        // Nodes normally wait for keepalived before they join. Skip that wait in a running cluster whose control planes
-        // hold the virtual IP, where it would deadlock the replacement of a control plane.
+        // Nodes normally wait for keepalived before they join. Skip the wait if the cluster is already running and
+        // keepalived runs on the control planes, because replacing a control plane would then deadlock.
         this.movingEndpoint = this.loadBalancers.length > 0 || !args.isRunning ? shares : [];
         this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
         this.knownHosts = knownHosts([this.admin, ...second, ...this.machines]);
@@ -300,8 +303,8 @@ class HostMachine extends pulumi.ComponentResource {
             connection,
             address: pulumi.output(address),
             ipv6Address: spec.ipv6Address,
-            // Include `resource.id` only to create a Pulumi dependency. The machine's scripts then run after it is
-            // reserved, and are deleted before it is wiped.
+            // Include `resource.id` only to create a dependency. Pulumi then reserves the machine before it creates any
+            // resource that uses the machine, and deletes those resources before it wipes the machine.
             identity: pulumi.all([resource?.id, identityText]).apply(([, text]) => text),
             resource: resource ?? this,
         };
@@ -310,8 +313,8 @@ class HostMachine extends pulumi.ComponentResource {
 }
 
 /**
- * Pulumi inputs that force the machine to be reset: a counter that the `replace` list raises, and the id of the last
- * etcd restore.
+ * The machine is reset when one of these Pulumi inputs changes: the number of replacements requested through the config
+ * key `replace`, or the id of the last etcd restore.
  */
 function replacementInputs({ generation }: HostSpec, origin: string): Readonly<Record<string, number | string>> {
     return {

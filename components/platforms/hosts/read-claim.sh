@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints the machine id from the ownership file of claim-machine.sh; empty on a reinstalled machine. Read-only.
+# Prints the machine id that claim-machine.sh stored on this machine, or nothing if the OS was reinstalled. Read-only.
 
 main() {
   echo "claim:$(sed --quiet 2p /var/lib/pulumi-kubeadm/machine-of 2>/dev/null || true)"

@@ -60,7 +60,10 @@ function loginRules({ hostsKey, hostsAgent }: ClusterConfig): string[] {
     return privateKeyProblems("hostsKey", hostsKey, "all machines").map((problem) => problem + alternative);
 }
 
-/** Checks that `hosts` has exactly the cluster's machines. The entry of a worker in `withoutNodes` may remain. */
+/**
+ * Checks that `hosts` lists all of the cluster's machines and no others. A worker that was removed with `withoutNodes`
+ * may stay listed.
+ */
 function nameRules(config: ClusterConfig): string[] {
     const missing = members(config).filter((name) => !(name in config.hosts));
     const known = [...etcdNames(config), ...numberedNodes(config), loadBalancer, secondLoadBalancer, admin];
@@ -99,8 +102,8 @@ function adminRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: Clus
     }
     return administers && controlPlaneEndpoint === undefined && virtualAddress === undefined
         ? [
-              `controlPlaneEndpoint: without a ${loadBalancer} entry under "hosts", set this key to the address of your own load balancer; ` +
-                  "for example api.example.com:6443; or set virtualAddress",
+              `controlPlaneEndpoint: without a ${loadBalancer} entry under "hosts", set this key to the address of your own load balancer ` +
+                  "(for example api.example.com:6443), or set virtualAddress",
           ]
         : [];
 }
@@ -189,7 +192,7 @@ function duplicateProblems({ hosts: given }: ClusterConfig): string[] {
                 ...(its.hostKey === machine.hostKey
                     ? [
                           `hosts: ${name} has the same host key as ${other}; ` +
-                              "generate new host keys on cloned machines with ssh-keygen -A",
+                              "if the machine is a clone, delete its SSH host keys, run ssh-keygen -A and restart sshd",
                       ]
                     : []),
             ]),

@@ -75,9 +75,9 @@ export const hostsKeys = {
         example: "{worker-1: {address: 10.0.0.21, hostKey: ssh-ed25519 AAAA}}",
     },
     /**
-     * Virtual IP for the API server: an unused address in the network of `hosts`. It fails over between `load-balancer`
-     * and `load-balancer-2` or, if `hosts` has `admin` instead, between the control planes. See
-     * [hosts.md](hosts.md#an-address-that-moves).
+     * Virtual IP for the API server: an unused address in the machines' network. It fails over between `load-balancer`
+     * and `load-balancer-2`. If `hosts` lists an `admin` machine instead of load balancers, it fails over between the
+     * control planes. See [hosts.md](hosts.md#an-address-that-moves).
      */
     virtualAddress: { type: "IPv4 address", read: word, absent: "none", example: "10.0.0.10" },
     /**
@@ -90,7 +90,8 @@ export const hostsKeys = {
      */
     hostsAgent: { type: "boolean", read: trueOrFalse, absent: "`false`", example: "true" },
     /**
-     * SSH jump host, `load-balancer` or `admin`, if your computer cannot reach the other machines in `hosts` directly.
+     * The machine to use as the SSH jump host: `load-balancer` or `admin`. Set it if your computer cannot reach the
+     * other machines in `hosts` directly.
      */
     hostsBastion: { type: "text", read: oneOf(["load-balancer", "admin"]), absent: "none", example: "load-balancer" },
 } as const satisfies Keys;

@@ -48,7 +48,7 @@ function pairRules(hosts: ClusterConfig["hosts"]): string[] {
     }
     return first
         ? [
-              `virtualAddress: failover needs more than a single ${loadBalancer}; add ${secondLoadBalancer} to the "hosts" key, ` +
+              `virtualAddress: failover is not possible with only one ${loadBalancer}; add ${secondLoadBalancer} to the "hosts" key, ` +
                   `or rename the existing load balancer to ${admin}, so that the address fails over between the control planes`,
           ]
         : [

@@ -4,13 +4,13 @@ import { addressAt, parseSubnet, size } from "../../../base/subnet";
 const loadBalancer = 5;
 const workers = 100;
 /**
- * The subnet offsets of the load balancers when there are two. They share offset 5, the address of a single load
- * balancer, as their virtual IP.
+ * The subnet offsets of the load balancers when there are two. Their virtual IP is at offset 5, which is the load
+ * balancer's own address when there is only one.
  */
 const pair = { "load-balancer": 6, "load-balancer-2": 7 };
 /** The base offset in the subnet for each kind of machine. For example, control-plane-2 is at offset 10 + 2. */
 const roles: Readonly<Record<string, number>> = { "control-plane": 10, etcd: 30, worker: workers };
-/** The offsets in the subnet that are available to the nodes of `workerPools`. */
+/** The subnet offsets (40 to 99) that can be assigned to `workerPools` nodes. */
 const others = Array.from({ length: 60 }, (_, index) => 40 + index);
 /** How many addresses at the end of the subnet are reserved for gateways and broadcast. */
 export const reservedAddresses = 5;

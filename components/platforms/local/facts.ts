@@ -48,14 +48,14 @@ export function localChanges(before: LocalFacts, after: LocalFacts): PlatformCha
         refusals: [
             ...(more < 0
                 ? [
-                      "localLoadBalancers: 2 cannot become 1 while the cluster runs; keep 2, or create a new cluster: npm stop deletes the current cluster with all its data",
+                      "localLoadBalancers: 2 cannot become 1 while the cluster runs; keep 2, or delete the cluster and all its data with npm stop, then create a new one",
                   ]
                 : []),
             ...(before.localSshPort === after.localSshPort
                 ? []
                 : [
                       `localSshPort: ${before.localSshPort ?? "none"} cannot become ${after.localSshPort ?? "none"} ` +
-                          "while the cluster runs; restore the previous value, or create a new cluster: npm stop deletes the current cluster with all its data",
+                          "while the cluster runs; restore the previous value, or delete the cluster and all its data with npm stop, then create a new one",
                   ]),
         ],
         effects: more > 0 ? pairEffects : [],
@@ -66,7 +66,7 @@ const pairEffects: readonly Effect[] = [
     ...effectOn(
         [secondLoadBalancer],
         {
-            text: "this load balancer takes over the API address, and open connections are dropped once",
+            text: "this load balancer takes over the API address, which drops the currently open connections",
             api: "reconnect",
         },
         "localLoadBalancers",

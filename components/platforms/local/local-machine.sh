@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Creates or deletes a container that acts as a machine, with systemd, sshd and a sudo user. Runs on the operator's computer.
+# Creates or deletes a container that acts as a machine, with systemd, sshd and a sudo user. Runs on the user's
+# computer.
 : "${CLUSTER:?}" "${ADDRESS:?}" "${IPV6_ADDRESS?}" "${IMAGE:?}" "${PUBLISH?}"
 : "${CPUS?}" "${MEMORY_MEBIBYTES?}" "${HOST_KEY:?}" "${AUTHORIZED_KEY:?}"
 
@@ -20,7 +21,7 @@ main() {
   docker start "$container" >/dev/null ||
     fail "the container did not start" "see Docker's output above" "free the port or address that Docker reports as in use"
   docker exec --interactive "$container" bash -s <<<"$(keys_script)"
-  # Print the container id, by which dependent resources detect that the machine was replaced.
+  # Print the container id. A new id tells dependent Pulumi resources that the machine was replaced.
   docker inspect --format '{{.Id}}' "$container"
 }
 
@@ -81,8 +82,8 @@ create_container() {
     "$IMAGE" >/dev/null
 }
 
-# Prints a script that installs the SSH keys in the container. It writes the host key last, because the entrypoint waits
-# for that file. It then waits for sshd, because steps that connect through a bastion do not retry.
+# Prints a script that installs the SSH keys in the container. The script writes the host key last, because the
+# entrypoint waits for that file. It then waits for sshd, because SSH connections through a bastion are not retried.
 keys_script() {
   cat <<SCRIPT
 set -e

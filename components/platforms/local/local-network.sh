@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Creates or deletes the cluster's Docker networks, which have no egress. Runs on the operator's computer.
+# Creates or deletes the cluster's Docker networks, which have no egress. Runs on the user's computer.
 : "${CLUSTER:?}" "${SUBNET:?}" "${IPV6_SUBNET?}"
 
 # Docker cannot publish ports on an internal network, so the load balancer also joins a second network, without masquerading.
@@ -22,7 +22,7 @@ remove_network() {
   local output
   output=$(docker network rm "$1" 2>&1) || is_gone "$1" ||
     fail "the network $1 cannot be removed: $output" "Docker does not answer, or a container is still attached to the network" \
-      "check that \`docker info\` works; docker network inspect $1 names the container to remove"
+      "check that \`docker info\` works; run docker network inspect $1 to find the attached container, and remove it"
 }
 
 # Whether Docker reports that the network does not exist. Other errors, such as an unreachable daemon, do not count.

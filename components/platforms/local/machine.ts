@@ -19,9 +19,7 @@ export interface LocalMachineSpec {
     readonly address: string;
     readonly ipv6Address?: string | undefined;
     readonly size: MachineSize;
-    /**
-     * How often this machine has been replaced through the config key `replace`. A new value recreates the container.
-     */
+    /** How many times the config key `replace` has replaced this machine. A new value recreates the container. */
     readonly generation: number;
     /**
      * Id of the etcd restore that the cluster's data came from; empty if it was never restored. A new id recreates the
@@ -59,7 +57,9 @@ export class LocalMachine extends pulumi.ComponentResource {
     }
 }
 
-/** The script that creates a machine's container, with its variables and the values whose change recreates it. */
+/**
+ * The script that creates a machine's container, the script's variables, and the triggers for recreating the container.
+ */
 export function containerOf(
     { spec, publish, clusterName, login }: LocalMachineArgs,
     privateHostKey: pulumi.Output<string>,
@@ -111,7 +111,7 @@ function describe({ spec, publish }: LocalMachineArgs): pulumi.Inputs {
     return { address: spec.address, publish, ...replacementInputs(spec) };
 }
 
-/** The size, replacement count and id of the last etcd restore, if any. Changing one recreates the container. */
+/** Inputs that recreate the container when they change: machine size, replacement count and etcd restore id. */
 function replacementInputs({ size, generation, origin }: LocalMachineSpec): Readonly<Record<string, number | string>> {
     return {
         ...size,

@@ -100,7 +100,7 @@ export interface LocalPlatformArgs {
     readonly controlPlaneEndpoint: string;
     /** Id of the etcd restore that the cluster's data came from; empty if it was never restored. */
     readonly origin: string;
-    /** A marker resource for the cluster's data, which a restore replaces. The machines depend on it. */
+    /** A marker resource that the machines depend on. It is replaced when etcd is restored from a snapshot. */
     readonly data: pulumi.Resource;
     /** The names of the resources in the Pulumi state. */
     readonly existingResources: ReadonlySet<string>;
@@ -194,7 +194,7 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
     }
 }
 
-/** The first load balancer's published ports, and its SSH settings if the SSH port is published. */
+/** The ports that Docker publishes for the first load balancer. If `sshPort` is set, SSH connects to that port. */
 function publishedPorts({ apiPort, sshPort: port, webPorts }: LocalPlatformArgs): Partial<LocalMachineArgs> {
     const web =
         webPorts === undefined
@@ -220,7 +220,7 @@ function endpointOf({
         : { forNodes, forOperator: forNodes, certSAN: loopback };
 }
 
-/** Like the API endpoint, the URLs use the virtual IP if there are two load balancers. */
+/** The ingress endpoint. Its URLs point to localhost with one load balancer, and to the virtual IP with two. */
 function ingressOf({
     webPorts,
     subnet,

@@ -37,7 +37,7 @@ function pairRules({ localLoadBalancers: count, localSshPort }: ClusterConfig): 
     }
     return count === 2 && localSshPort !== undefined
         ? [
-              `localLoadBalancers: 2 adds no redundancy with localSshPort, which routes all SSH through ${loadBalancer}; use 1`,
+              `localLoadBalancers: 2 adds no redundancy when localSshPort is set, because all SSH then goes through ${loadBalancer}; use 1`,
           ]
         : [];
 }
@@ -59,7 +59,7 @@ function webPortRules(config: ClusterConfig): string[] {
     });
 }
 
-/** `loadBalancerAddresses` must be in the subnet, above the last worker. */
+/** Checks that `loadBalancerAddresses` are within `localSubnet` and higher than the last worker's IP address. */
 function serviceAddressRules(config: ClusterConfig): string[] {
     const { localSubnet, loadBalancerAddresses = [] } = config;
     if (loadBalancerAddresses.length === 0) {
@@ -90,12 +90,12 @@ function sizeRules(config: ClusterConfig): string[] {
         ...(workerNodes > limit
             ? [
                   `localSubnet: ${localSubnet} has addresses for ${limit} workers, but the cluster has ${workerNodes}; ` +
-                      "use a larger subnet, at most a /16",
+                      "use a subnet with more addresses (/16 is the largest allowed)",
               ]
             : []),
         ...(inPools.length > localPoolLimit
             ? [
-                  `localSubnet: ${localSubnet} has addresses for ${localPoolLimit} nodes of workerPools, ` +
+                  `localSubnet: ${localSubnet} has addresses for ${localPoolLimit} nodes in workerPools, ` +
                       `but the cluster has ${inPools.length}; add further workers with workerNodes instead`,
               ]
             : []),

@@ -11,14 +11,14 @@ export const localKeys = {
         fixed: "determines the addresses of the machines",
     },
     /**
-     * Port on this computer's 127.0.0.1 for the API server (platform `local`) or for the tunnel to it (platform `aws`).
-     * Prefer a port below 32768, where ephemeral ports begin. On `local`, changing it replaces the load balancer and
-     * briefly interrupts the API.
+     * Localhost port that forwards to the API server on platforms `local` and `aws` (through a tunnel on `aws`). Prefer
+     * a port below 32768, to avoid the ephemeral range. On `local`, changing it replaces the load balancer and briefly
+     * interrupts the API.
      */
     localApiPort: { type: "number", read: wholeNumber, default: 16443 },
-    /** Port on this computer's 127.0.0.1 for HTTP to the ingress of platform `local`. Changing it replaces the load balancer. */
+    /** Localhost port for HTTP ingress traffic on platform `local`. Changing it replaces the load balancer. */
     localHttpPort: { type: "number", read: wholeNumber, default: 18080 },
-    /** Port on this computer's 127.0.0.1 for HTTPS to the ingress of platform `local`. Changing it replaces the load balancer. */
+    /** Localhost port for HTTPS ingress traffic on platform `local`. Changing it replaces the load balancer. */
     localHttpsPort: { type: "number", read: wholeNumber, default: 18443 },
     /**
      * Number of load balancers on platform `local`: 1, or 2 that share a virtual IP. See
@@ -26,8 +26,8 @@ export const localKeys = {
      */
     localLoadBalancers: { type: "number", read: wholeNumber, default: 1 },
     /**
-     * Port on this computer's 127.0.0.1 for SSH to the machines of platform `local`, needed if this computer cannot
-     * reach container addresses. See [local.md](local.md#docker-desktop).
+     * Localhost port for SSH access on platform `local`. Set it if your computer cannot reach container IP addresses
+     * directly. See [local.md](local.md#docker-desktop).
      */
     localSshPort: { type: "number", read: wholeNumber, absent: "none", example: "16022" },
 } as const satisfies Keys;

@@ -15,7 +15,7 @@ export interface WorkerMachinesArgs {
     readonly existingResources: ReadonlySet<string>;
 }
 
-/** The containers of all workers, with one small resource each. */
+/** The containers of all workers. Each container is a single Pulumi resource, to keep the state small. */
 export class WorkerMachines extends pulumi.ComponentResource {
     private readonly server: StepServer;
 
@@ -50,8 +50,8 @@ export class WorkerMachines extends pulumi.ComponentResource {
                 parent: this,
                 dependsOn: args.dependsOn,
                 deleteBeforeReplace: true,
-                // An update would overwrite `stdout`, the container's ID. The node would then be removed from the
-                // cluster as if its machine had been replaced.
+                // Never update this resource in place. That would overwrite `stdout`, which holds the container ID, and
+                // the node would be removed from the cluster as if its machine had been replaced.
                 ignoreChanges: ["create", "update", "delete", "stdin"],
             },
         );

@@ -40,7 +40,7 @@ describe("an observed cluster", () => {
     it("refuses commands that change nodes until it is managed", () => {
         assert.throws(() => {
             requireManaged(observed, "reboot");
-        }, /reboot is refused, because the cluster is only observed/);
+        }, /reboot is refused, because adoption is set to observe/);
         requireManaged(withFacts({ adoption: "manage" }), "reboot");
     });
 });

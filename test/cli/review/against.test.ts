@@ -107,7 +107,7 @@ describe("the file of a review", () => {
             writeFileSync(file, content);
 
             assert.throws(() => readReview(file, "dev"), {
-                message: `${file} is not a saved review; "npm run review -- --save ${file}" writes one`,
+                message: `${file} is not a saved review; create one with "npm run review -- --save ${file}"`,
             });
         });
     });

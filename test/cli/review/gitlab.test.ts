@@ -83,7 +83,7 @@ describe("a review on GitLab", () => {
         const { code, stderr } = await comment("wrong");
 
         assert.equal(code, 1);
-        assert.match(stderr, /answers 401 Unauthorized; REVIEW_TOKEN needs the api scope/);
+        assert.match(stderr, /returned 401 Unauthorized; REVIEW_TOKEN needs the api scope/);
         assert.doesNotMatch(stderr, /wrong/);
     });
 

@@ -6,7 +6,7 @@ const node = "urn:pulumi:dev::pulumi-kubeadm::kubeadm:index:Node::worker-1";
 describe("the words of a review for a step that runs again", () => {
     for (const [step, what] of [
         ["membership", "its labels and taints are set"],
-        ["sysctls", "its kernel parameters are set again, nothing restarts"],
+        ["sysctls", "its kernel parameters are reapplied without a restart"],
         ["drain", "drain runs again"],
     ] as const) {
         it(`say what ${step} does`, () => {

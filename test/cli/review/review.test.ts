@@ -193,7 +193,7 @@ const cases: readonly { title: string; preview: Preview; only?: string; expected
         ),
         expected: [
             "dev, cluster prod-eu: changes 1 machine of prod-eu",
-            "advice: the update also changes cluster prod and resources outside the clusters; review without --cluster",
+            "advice: the update also changes cluster prod and resources outside the clusters; rerun without --cluster",
             "1. [prod-eu] worker-2: joins the cluster",
         ],
     })),

@@ -18,6 +18,6 @@ describe("the build of Gateway API's suite", () => {
     it("says that it needs Go", async () => {
         process.env["PATH"] = sandbox.path;
 
-        await assert.rejects(build(), /with Go, which is not on PATH/);
+        await assert.rejects(build(), /but go is not on PATH/);
     });
 });

@@ -243,7 +243,7 @@ describe("the effect of a change is", () => {
                 from: { ...onAws, ...ofInstances, cni: "none" },
                 to: { ...onAws, ...ofInstances, cni: "none", kubeProxyMode: "none" },
                 expected: [
-                    "control-plane-1: kube-proxy is removed, its rules stay until the machine reboots, one node at a time (kubeProxyMode)",
+                    "control-plane-1: kube-proxy is removed, but its rules stay until the machine reboots, one node at a time (kubeProxyMode)",
                     `${renewed} (kubeProxyMode)`,
                 ],
             },
@@ -320,7 +320,7 @@ describe("the effect of a change is", () => {
         const issued = (workerCertificatesIssued: string) => ({ ...cluster, workerCertificatesIssued });
 
         assert.deepEqual(effectLines(issued("2025-12-01"), issued("2026-11-21")), [
-            "worker-1, worker-2: its kubelet's serving certificate is renewed, nothing restarts (certificates expire soon)",
+            "worker-1, worker-2: the kubelet's serving certificate is renewed without a restart (certificates expire soon)",
         ]);
         assert.deepEqual(effectLines(issued("2025-12-01"), issued("2025-12-01")), []);
         assert.deepEqual(effectLines(cluster, issued("2026-11-21")), []);
@@ -444,7 +444,7 @@ describe("the effect of a change is", () => {
         const having = { ...without, virtualAddress: "10.0.0.10" };
 
         assert.deepEqual(effectLines(without, having), [
-            "load-balancer, load-balancer-2: one of these machines at a time holds the virtual IP 10.0.0.10 (virtualAddress)",
+            "load-balancer, load-balancer-2: these machines provide failover for the virtual IP 10.0.0.10 (virtualAddress)",
         ]);
         assert.deepEqual(effectLines(having, without), [
             "load-balancer, load-balancer-2: the virtual IP 10.0.0.10 is removed (virtualAddress)",

@@ -77,8 +77,8 @@ describe("replacing a node's machine", () => {
     const addresses = (net: string) =>
         Object.fromEntries(members.map((name, index) => [name, `10.0.${net}.3${index + 1} key`]));
     const adminMoves = (machine: string) =>
-        `hosts: ${machine} cannot be replaced, or change its SSH login, in an update that removes nodes (worker-1), ` +
-        "because the removal runs on that machine; change that machine first, and the nodes in a second update";
+        `hosts: ${machine} cannot be replaced or get a new SSH login in an update that removes nodes (worker-1), ` +
+        "because it runs kubectl to remove them; change the machine first, then the nodes in a second update";
     const only =
         "replace: control-plane-1 is the only control plane, so no other machine holds the cluster's data; " +
         "set controlPlaneNodes to 3 first, and replace it in a second update";

@@ -240,14 +240,14 @@ describe("a change is refused when", () => {
             title: "it is a downgrade by a minor",
             to: { kubernetesVersion: "1.35.9" },
             expected:
-                "kubernetesVersion: 1.36.4 cannot become 1.35.9, Kubernetes has no downgrade; " +
+                "kubernetesVersion: 1.36.4 cannot become 1.35.9, Kubernetes cannot be downgraded; " +
                 "set 1.36.4 or a later version, or set restoreFrom to a snapshot taken with the older version",
         },
         {
             title: "it is a downgrade by a patch",
             to: { kubernetesVersion: "1.36.3" },
             expected:
-                "kubernetesVersion: 1.36.4 cannot become 1.36.3, Kubernetes has no downgrade; " +
+                "kubernetesVersion: 1.36.4 cannot become 1.36.3, Kubernetes cannot be downgraded; " +
                 "set 1.36.4 or a later version, or set restoreFrom to a snapshot taken with the older version",
         },
         {

@@ -54,7 +54,7 @@ describe("etcd-init.sh", () => {
 
         const run = node.run(init, values);
 
-        assert.match(run.stderr, /seen: {4}an etcd with this CA answers at https:\/\/10\.0\.0\.33:2379\n/);
+        assert.match(run.stderr, /seen: {4}etcd with the same CA already runs at https:\/\/10\.0\.0\.33:2379\n/);
         assert.deepEqual(node.calls("systemctl"), []);
     });
 

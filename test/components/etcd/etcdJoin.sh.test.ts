@@ -60,7 +60,7 @@ describe("etcd-join.sh", () => {
         externalEtcd(node, ["1", "2 unstarted", "3"]);
         node.write(data);
 
-        assert.match(node.run(join, values).stderr, /no record that pulumi-kubeadm created that member/);
+        assert.match(node.run(join, values).stderr, /no record that pulumi-kubeadm created this data/);
         assert.equal(node.exists(data), true);
     });
 

@@ -96,7 +96,7 @@ describe("etcd-prepare.sh", () => {
 
         const run = prepared();
 
-        assert.equal(run.stdout, "etcd-1: checking the machine\netcd-1: downloading etcd if its version changes\n");
+        assert.equal(run.stdout, "etcd-1: checking the machine\netcd-1: downloading etcd if needed\n");
         assert.deepEqual([node.exists(unit), node.exists("/usr/local/bin/etcd")], [false, false]);
     });
 
@@ -121,7 +121,7 @@ describe("etcd-prepare.sh", () => {
 
         const run = prepared();
 
-        assert.equal(run.stdout, "etcd-1: checking the machine\netcd-1: downloading etcd if its version changes\n");
+        assert.equal(run.stdout, "etcd-1: checking the machine\netcd-1: downloading etcd if needed\n");
         assert.equal(node.read(unit), "the unit before\n");
     });
 

@@ -16,7 +16,7 @@ describe("checkSnapshot", () => {
 
     it("refuses a missing file", async () => {
         assert.deepEqual(await problemsOf("/nowhere/etcd.db"), [
-            "restoreFrom: there is no file FILE; a relative path starts at the project folder",
+            "restoreFrom: there is no file FILE; relative paths are resolved from the project folder",
         ]);
     });
 

@@ -81,7 +81,7 @@ describe("admit.sh", () => {
 
         const run = node.run(admit, values);
 
-        assert.equal(run.stdout, "control-plane-2: already a node\n");
+        assert.equal(run.stdout, "control-plane-2: this machine has already joined the cluster\n");
         assert.deepEqual(changesOf(node), []);
     });
 
@@ -108,7 +108,7 @@ describe("admit.sh", () => {
 
         const run = node.run(admit, values, "update");
 
-        assert.equal(run.stdout, "control-plane-2: already a node\n");
+        assert.equal(run.stdout, "control-plane-2: this machine has already joined the cluster\n");
         assert.deepEqual(changesOf(node), []);
     });
 
@@ -187,7 +187,7 @@ describe("admit.sh", () => {
         {
             title: "which machine a node is",
             field: machine,
-            seen: /could not read the machine annotation of the Node worker-1\n/,
+            seen: /could not read the machine ID annotation on the Node worker-1\n/,
         },
         {
             title: "whether a node is there",

@@ -61,8 +61,7 @@ describe("settings of containerd", () => {
         {
             title: "another cgroup driver than the kubelet's",
             given: nvidia.replaceAll("nvidia", "runc").replace("true", "false"),
-            expected:
-                /runtimes\.runc\.options\.SystemdCgroup must match the cgroup driver of the kubelet; leave it out$/,
+            expected: /runtimes\.runc\.options\.SystemdCgroup is set automatically to match the kubelet; leave it out$/,
         },
     ];
 

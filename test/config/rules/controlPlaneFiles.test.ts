@@ -36,7 +36,7 @@ describe("files for flags of the control plane", () => {
 
         assert.deepEqual(configOf(own).patches, {});
         assert.deepEqual(problemsOf({ ...own, controlPlaneFiles: files }), [
-            "extraVolumes: apiServer: control-plane-files in /etc/kubernetes/files is reserved for controlPlaneFiles; " +
+            "extraVolumes: apiServer: control-plane-files and /etc/kubernetes/files are reserved for controlPlaneFiles; " +
                 "use another name and mountPath",
         ]);
     });
@@ -62,7 +62,7 @@ describe("files for flags of the control plane", () => {
 
     it("have names without folders", () => {
         assert.deepEqual(problemsOf({ controlPlaneFiles: { "audit/policy.yaml": "" } }), [
-            'controlPlaneFiles: "audit/policy.yaml" is not a valid file name; for example audit-policy.yaml',
+            'controlPlaneFiles: "audit/policy.yaml" is not a valid file name; use a name like audit-policy.yaml',
         ]);
     });
 });

@@ -155,7 +155,7 @@ describe("extra flags", () => {
             expected: [
                 "apiServerExtraArgs: cloud-provider was removed in Kubernetes 1.33; run a cloud controller manager instead",
                 "etcdExtraArgs: experimental-compaction-batch-limit was removed in Kubernetes 1.37; " +
-                    "use the flag without experimental-, or feature-gates",
+                    "drop the experimental- prefix, or use the feature-gates flag instead",
             ],
         },
         {
@@ -286,23 +286,23 @@ describe("extra flags", () => {
                 etcdExtraArgs: { "listen-metrics-urls": "http://10.0.0.5:2381", "enable-grpc-gateway": false },
             },
             expected: [
-                "controllerManagerExtraArgs: secure-port must be the port that kubeadm's health probes use; leave it out",
+                "controllerManagerExtraArgs: secure-port must not change, as kubeadm's health probes use it; leave it out",
                 'controllerManagerExtraArgs: bind-address: "10.0.0.5" would make the health check fail on some control planes; ' +
                     "use 127.0.0.1 or 0.0.0.0",
-                "schedulerExtraArgs: secure-port must be the port that kubeadm's health probes use; leave it out",
+                "schedulerExtraArgs: secure-port must not change, as kubeadm's health probes use it; leave it out",
                 'schedulerExtraArgs: bind-address: "localhost" would make the health check fail on some control planes; ' +
                     "use 127.0.0.1 or 0.0.0.0",
                 'etcdExtraArgs: listen-metrics-urls: "http://10.0.0.5:2381" is not the URL that etcd health checks use; ' +
                     "begin with http://127.0.0.1:2381 or http://0.0.0.0:2381",
-                "etcdExtraArgs: enable-grpc-gateway must stay true for npm run status to query etcd; leave it out",
+                "etcdExtraArgs: enable-grpc-gateway must stay true so `npm run status` can query etcd; leave it out",
             ],
         },
         {
             title: "etcd would soon be full",
             given: { etcdExtraArgs: { "quota-backend-bytes": "8" } },
             expected: [
-                "etcdExtraArgs: quota-backend-bytes: 8 bytes is too small: etcd rejects writes when full; " +
-                    "use 134217728 or more: 8 GiB is 8589934592",
+                "etcdExtraArgs: quota-backend-bytes: 8 bytes is too small: a full etcd rejects writes; " +
+                    "use 134217728 or more (8 GiB is 8589934592)",
             ],
         },
         {

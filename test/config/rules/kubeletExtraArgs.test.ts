@@ -48,7 +48,7 @@ describe("kubeletExtraArgs", () => {
     it("names the pool or node of a refused flag", () => {
         const own = { kubeletExtraArgs: { port: 80 } };
         const problem =
-            'kubeletExtraArgs: port: "80" differs from 10250, which the cluster depends on; leave the flag out';
+            'kubeletExtraArgs: port: "80" differs from 10250, the value the cluster needs; leave the flag out';
 
         assert.deepEqual(problemsOf({ workerPools: { gpu: { count: 1, ...own } }, nodes: { "gpu-1": own } }), [
             `workerPools: gpu: ${problem}`,

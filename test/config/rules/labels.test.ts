@@ -8,7 +8,7 @@ describe("labels and taints", () => {
             given: { workerLabels: { "-x/pool": "a" } },
             expected: [
                 'workerLabels: label -x/pool: "-x/pool" has a prefix that is not a DNS subdomain; ' +
-                    "for example example.com/pool",
+                    "a valid key looks like example.com/pool",
             ],
         },
         {

@@ -150,9 +150,9 @@ describe("the network", () => {
             title: "a node has more pods than addresses for them",
             given: { kubelet: { maxPods: 256 }, workerPools: { gpu: { count: 1, kubelet: { maxPods: 500 } } } },
             expected: [
-                "kubelet: maxPods: 256 exceeds the addresses in each node's /24 of podSubnet; " +
+                "kubelet: maxPods: 256 exceeds the IP capacity of each node's /24 of podSubnet; " +
                     "use up to 255, or a lower node-cidr-mask-size in controllerManagerExtraArgs, which applies only to nodes that join afterwards",
-                "workerPools: gpu: kubelet: maxPods: 500 exceeds the addresses in each node's /24 of podSubnet; " +
+                "workerPools: gpu: kubelet: maxPods: 500 exceeds the IP capacity of each node's /24 of podSubnet; " +
                     "use up to 255, or a lower node-cidr-mask-size in controllerManagerExtraArgs, which applies only to nodes that join afterwards",
             ],
         },
@@ -160,7 +160,7 @@ describe("the network", () => {
             title: "a node has more pods than addresses of the part for IPv4",
             given: { kubelet: { maxPods: 64 }, controllerManagerExtraArgs: { "node-cidr-mask-size-ipv4": "26" } },
             expected: [
-                "kubelet: maxPods: 64 exceeds the addresses in each node's /26 of podSubnet; " +
+                "kubelet: maxPods: 64 exceeds the IP capacity of each node's /26 of podSubnet; " +
                     "use up to 63, or a lower node-cidr-mask-size-ipv4 in controllerManagerExtraArgs, which applies only to nodes that join afterwards",
             ],
         },
@@ -171,7 +171,7 @@ describe("the network", () => {
                 controllerManagerExtraArgs: { "node-cidr-mask-size": 25 },
                 serviceSubnet: "172.16.0.0/16",
             },
-            expected: ["podSubnet: 10.0.0.0/8 is too large; Kubernetes gives every node a /25 and allows at most a /9"],
+            expected: ["podSubnet: 10.0.0.0/8 is too large; with a /25 per node, the shortest prefix allowed is /9"],
         },
         {
             title: "the service subnet is too large",
@@ -192,7 +192,7 @@ describe("the network", () => {
             title: "the machines' subnet has too few addresses",
             given: { workerNodes: 151 },
             expected: [
-                "localSubnet: 172.30.0.0/24 has addresses for 150 workers, but the cluster has 151; use a larger subnet, at most a /16",
+                "localSubnet: 172.30.0.0/24 has addresses for 150 workers, but the cluster has 151; use a subnet with more addresses (/16 is the largest allowed)",
             ],
         },
         {

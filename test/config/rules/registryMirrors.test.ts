@@ -22,7 +22,7 @@ describe("registryMirrors", () => {
             title: "a repository in the place of a registry",
             given: { "docker.io/library": ["https://mirror.example.com"] },
             expected:
-                'registryMirrors: "docker.io/library" is not a registry; give its host, for example docker.io, or _default',
+                'registryMirrors: "docker.io/library" is not a registry; use a host (such as docker.io) or _default',
         },
         {
             title: "a registry without a mirror",

@@ -123,7 +123,7 @@ describe("volumes and variables of static pods", () => {
 
         assert.deepEqual(problemsOf({ extraEnvs: { apiServer: { ...proxy, NO_PROXY: "10.0.0.0/8,.svc" } } }), []);
         assert.deepEqual(problemsOf({ extraEnvs: { apiServer: proxy } }), [
-            "extraEnvs: apiServer: HTTPS_PROXY would send requests to nodes, pods and Services through the proxy; " +
+            "extraEnvs: apiServer: HTTPS_PROXY would also apply to traffic bound for nodes, pods and Services; " +
                 "add NO_PROXY with 10.244.0.0/16,10.96.0.0/12,.svc,.cluster.local and the network of the nodes",
         ]);
     });

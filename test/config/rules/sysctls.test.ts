@@ -61,7 +61,7 @@ describe("sysctls", () => {
         {
             name: "net.netfilter.nf_conntrack_max",
             value: 524288,
-            problem: " is set by kube-proxy; set kubeProxy instead, for example {conntrack: {min: 524288}}",
+            problem: " is set by kube-proxy; use the key kubeProxy instead, for example {conntrack: {min: 524288}}",
         },
         {
             name: "vm max_map_count",

@@ -38,7 +38,7 @@ describe("the Kubernetes version", () => {
             title: "init of that version may hang behind a load balancer",
             given: { kubernetesVersion: "1.35.4" },
             expected: [
-                "kubernetesVersion: 1.35.4 may not finish kubeadm init behind a load balancer " +
+                "kubernetesVersion: 1.35.4 can cause kubeadm init to fail behind a load balancer " +
                     "(kubernetes/kubernetes#138449); use 1.35.5 or newer",
             ],
         },

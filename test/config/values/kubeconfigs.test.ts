@@ -14,7 +14,7 @@ describe("the key kubeconfigs", () => {
 
     for (const [entry, message] of [
         [{}, /a: role is missing/],
-        [{ role: "view, edit" }, /not the name of one ClusterRole/],
+        [{ role: "view, edit" }, /not the name of a single ClusterRole/],
         [{ role: "view", namespace: "x" }, /"namespace" is not known/],
         [{ role: "view", namespaces: [] }, /the list is empty/],
         [{ role: "view", namespaces: null }, /the list is empty/],

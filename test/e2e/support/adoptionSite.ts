@@ -96,7 +96,7 @@ export class AdoptionSite {
                 [],
             );
             assert.equal(
-                findings.some(({ what }) => what.includes("only observed")),
+                findings.some(({ what }) => what.includes("adoption: observe")),
                 adoption === "observe",
             );
             return true;

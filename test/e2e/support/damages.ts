@@ -209,5 +209,5 @@ export const leftovers: readonly Damage[] = [
 export const resetWorker: Damage = {
     script: "kubeadm reset --force",
     on,
-    finding: /^worker-1: .* as after kubeadm reset/,
+    finding: /^worker-1: .* possibly due to kubeadm reset/,
 };

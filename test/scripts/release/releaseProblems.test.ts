@@ -75,8 +75,8 @@ describe("a release", () => {
     const wanted = '"## 1.2.0 - 2026-05-04"';
     const section = "## 1.2.0 - 2026-05-01\n- Pools.\n";
     for (const [changelog, expected] of [
-        ["", `the first section is not 1.2.0; put the changes at the top, under ${wanted}`],
-        [`## 1.2.0-rc.1\n${section}`, `the first section is not 1.2.0; put the changes at the top, under ${wanted}`],
+        ["", `the top section is not for 1.2.0; put the changes at the top, under ${wanted}`],
+        [`## 1.2.0-rc.1\n${section}`, `the top section is not for 1.2.0; put the changes at the top, under ${wanted}`],
         ["## Unreleased\n- Pools.", `"## Unreleased" has entries; rename it to ${wanted}`],
         [
             `## Unreleased\n- Zones.\n${section}`,

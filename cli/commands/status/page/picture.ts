@@ -12,7 +12,7 @@ const boxHeight = 52;
 const memberHeight = 30;
 const widestBox = 230;
 const workersPerRow = 6;
-/** Above this number, workers are drawn as squares without names. */
+/** If there are more workers than this, they are drawn as squares without names. */
 const namedWorkers = 24;
 const square = 18;
 

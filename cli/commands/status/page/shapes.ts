@@ -20,7 +20,7 @@ export interface Box {
 /** Symbols beside the colors, for color-blind readers. */
 export const signs: Readonly<Record<Health, string>> = { healthy: "✓", wrong: "✕", unknown: "?" };
 
-/** The average width of a character in a machine's name, and in the smaller text below the name. */
+/** Average character widths in pixels: for a machine's name, and for the smaller text below it. */
 const nameLetter = 8.4;
 const lineLetter = 6.8;
 

@@ -2,7 +2,8 @@
 # Downloads the files of a release.
 : "${PINS[@]-}"
 
-# get_pinned INDEX: like `get`, and also checks the configured checksum, which `get` ignores for a mirror.
+# get_pinned INDEX: downloads a file with `get`, verifies it against the checksum PINS[INDEX], and prints its path.
+# `get` alone ignores that checksum when it downloads from a mirror.
 get_pinned() {
   local file seen
   file=$(get "addon-$1") || exit

@@ -10,7 +10,7 @@ readonly haproxy_ca=/etc/haproxy/kubernetes-ca.crt
 readonly kubelet_settings=/etc/systemd/system/kubelet.service.d/pulumi-kubeadm.conf
 
 clear_machine() {
-  phase "stopping scheduled services"
+  phase "removing the snapshot and join services"
   remove_units pulumi-kubeadm-{etcd-snapshot,join-token}.timer pulumi-kubeadm-{etcd-snapshot,join-token,self-join}.service
   if shares_address; then release_address; fi
   if has_record containerd; then reset_node; fi
@@ -46,7 +46,7 @@ remove() {
   for path in "$@"; do
     rm --recursive --force --one-file-system "$path" 2>/dev/null || [[ -d $path && -z $(ls --almost-all "$path") ]] ||
       fail "$path cannot be removed" "a file system is mounted below that path, or the disk is read-only" \
-        "check \`findmnt\` on the machine, then unmount it or remount it read-write"
+        "check \`findmnt\` on the machine, then unmount that file system or remount the disk read-write"
   done
 }
 
@@ -79,7 +79,7 @@ reset_node() {
   remove_iptables_chains iptables
   remove_iptables_chains ip6tables
   phase "removing Kubernetes' files"
-  # Remove only kubeadm's files: /etc/kubernetes may also hold the user's files for control plane flags.
+  # Remove only kubeadm's files. The user may keep files of their own in /etc/kubernetes, such as an audit policy.
   remove /etc/kubernetes/{manifests,pki,pulumi-kubeadm-encryption,tmp} /etc/kubernetes/{admin,super-admin,kubelet,bootstrap-kubelet,controller-manager,scheduler}.conf
   remove_state
   remove /var/lib/kubelet /var/log/pods /var/log/containers

@@ -12,14 +12,16 @@ take_over() {
     keep_originals "$state/before-adoption"
     touch "$state/unconverted" "$state/member"
   fi
-  # Remove the old machine id from the Node. It differs from IDENTITY, so keeps-its-name.sh would keep the kubelet from
-  # starting.
+  # Remove the Node annotation that holds the old machine id. Otherwise keeps-its-name.sh would conclude that another
+  # machine has taken this node name, and would not let the kubelet start.
   if [[ -s /etc/kubernetes/kubelet.conf ]]; then
     clear_annotation "$(cat "$state/node-name" 2>/dev/null || echo "$NODE")"
   fi
-  # Without a marker file in $records, the ownership file would look like a leftover of an interrupted update.
+  # Mark the machine as adopted. If $records had no marker file, claim-machine.sh could mistake the ownership file for a
+  # leftover of an interrupted `pulumi up`.
   install -D --mode 0644 /dev/null "$records/adopted"
-  # Preserve the ownership file's modification time, because a reset removes only the CNI files that are newer.
+  # Preserve the ownership file's modification time: when clear-machine.sh resets the machine, it deletes only the CNI
+  # files that are newer than the ownership file.
   [[ -z $owner ]] || since=$(stat --format @%Y "$machine_of")
   put_file "$machine_of.adopted" 0644 "$CLUSTER"$'\n'"$IDENTITY"$'\n'"$NODE"
   touch --date "$since" "$machine_of.adopted"

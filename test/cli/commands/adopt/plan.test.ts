@@ -140,7 +140,7 @@ describe("the plan of an adoption", () => {
     }
 
     const noted: [Edit, RegExp][] = [
-        [[api, '"--', '"--profiling=false","--'], /--profiling was edited/],
+        [[api, '"--', '"--profiling=false","--'], /--profiling was set by hand/],
         [[api, "/etc/ssl/certs", "/srv"], /volume .srv/],
         [["/etc/kubernetes/manifests/kube-vip.yaml", "", ""], /static pod kube-vip/],
         [["/etc/systemd/system/kubelet.service.d/20-a.conf", "", ""], /drop-in/],
@@ -148,7 +148,7 @@ describe("the plan of an adoption", () => {
         [["containerd", "= 0", "= -5"], /oom_score/],
         [[`${own}/patches/etcd.yaml`, "", ""], /etcd.yaml in patches/],
         [["addons", "", "configmap/pulumi-kubeadm-addon-traefik"], /lacks.*traefik/],
-        [["snapshots-key", "", "a".repeat(64)], /upload to S3/],
+        [["snapshots-key", "", "a".repeat(64)], /an S3 URL/],
     ];
     for (const [edit, expected] of noted) {
         it(`lists: ${expected.source}`, () => {

@@ -15,7 +15,7 @@ describe("a request for conformance", () => {
         ["half an upgrade", {}, { ...usual, machines }, /different versions/],
         ["no consent", { yes: false }, usual, /add --yes/],
         ["no spec at a time", { parallel: "0" }, usual, /--parallel is "0"; it must be/],
-        ["all specs and some", { whole: true, only: "DNS" }, usual, /leave out --only or --whole/],
+        ["all specs and some", { whole: true, only: "DNS" }, usual, /cannot be combined with --only/],
     ] as const) {
         it(`is judged with ${title}`, () => {
             assert.match(

@@ -49,7 +49,7 @@ describe("npm stop", () => {
     const choices: { title: string; env: Record<string, string>; login?: string; named: string }[] = [
         { title: "PULUMI_BACKEND_URL", env: theirs, named: "s3://states" },
         { title: "a login", env: {}, login: "https://pulumi.example", named: "https://pulumi.example" },
-        { title: "a token", env: { PULUMI_ACCESS_TOKEN: "pul-1" }, named: "the backend of PULUMI_ACCESS_TOKEN" },
+        { title: "a token", env: { PULUMI_ACCESS_TOKEN: "pul-1" }, named: "Pulumi Cloud (PULUMI_ACCESS_TOKEN)" },
     ];
     choices.forEach(({ title, env, login, named }) => {
         it(`refuses another backend, by ${title}, than the one that has the cluster`, () => {
@@ -237,7 +237,7 @@ describe("npm stop", () => {
         it("refuses --keep-cluster on another platform", () => {
             startedHere();
 
-            assert.match(stop({}, "--keep-cluster").stderr, /only for platform hosts/);
+            assert.match(stop({}, "--keep-cluster").stderr, /requires platform: hosts/);
             assert.deepEqual(destroying(), []);
         });
     });

@@ -69,7 +69,7 @@ describe("pulumi-kubeadm kubectl", () => {
 
         assert.deepEqual(
             [run.status, run.stderr],
-            [1, "no cluster of stack dev was started from this folder; run npm start\n"],
+            [1, "stack dev has not been deployed from this folder; run npm start\n"],
         );
     });
 

@@ -83,7 +83,7 @@ describe("a rolling reboot", () => {
             "beside a dead machine",
             ({ dead }: FakeCluster) => dead.add("control-plane-3"),
             two,
-            /control-plane-3: no report/,
+            /control-plane-3: SSH check failed/,
         ],
         [
             "during an upgrade",

@@ -64,7 +64,7 @@ describe("pulumi-kubeadm status", () => {
         const run = status();
 
         assert.equal(run.status, 2, run.stderr);
-        assert.match(run.stdout, /worker-1: no report over SSH: Connection timed out\n/);
+        assert.match(run.stdout, /worker-1: SSH check failed: Connection timed out\n/);
     });
 
     it("writes the files that ssh needs for this user only, from the stack's outputs", () => {
@@ -149,7 +149,7 @@ describe("pulumi-kubeadm status", () => {
             prepare: () => {
                 rmSync(join(folder, ".state"), { recursive: true });
             },
-            message: /^no cluster of stack dev was started from this folder; run npm start\n$/,
+            message: /^stack dev has not been deployed from this folder; run npm start\n$/,
         },
         {
             title: "outputs that cannot be read",

@@ -69,7 +69,7 @@ worker-1         ok      not recorded  -
 
 WRONG
   control-plane-1: ${scheduler} was changed
-      npm run repair; to keep a change, put it into the configuration
+      npm run repair; to keep the change instead, add it to the stack configuration
 
 COULD NOT BE CHECKED
   cluster: the certificate in kubeconfig cannot be read
@@ -77,7 +77,7 @@ COULD NOT BE CHECKED
 
 GOOD TO KNOW
   worker-1: cannot be checked for drift, because no file checksums are saved on it
-      npm start records the checksums the next time it reconfigures this machine
+      the checksums will be saved the next time npm start reconfigures this machine
 `,
         );
     });

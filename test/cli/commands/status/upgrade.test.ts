@@ -22,7 +22,7 @@ describe("upgradeFindings", () => {
     for (const [title, to, given, expected] of [
         ["accepts a patch release", "1.37.3", flag, /^$/],
         ["accepts the next minor", "1.38.0", {}, /^$/],
-        ["refuses a downgrade", "1.37.0", {}, /^.*no downgrade$/],
+        ["refuses a downgrade", "1.37.0", {}, /^.*cannot be downgraded$/],
         ["refuses a removed feature gate", "1.38.0", flag, new RegExp(`^.*apiServerExtraArgs.*${gate}.*$`)],
         [
             "refuses a removed feature gate in a pool",

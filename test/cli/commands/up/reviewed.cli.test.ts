@@ -75,7 +75,7 @@ describe("npm start -- --reviewed", () => {
         },
         {
             options: "--reviewed nowhere.json",
-            expected: "--reviewed: nowhere.json cannot be read; npm run review -- --save FILE writes one\n",
+            expected: "--reviewed: nowhere.json cannot be read; create it with npm run review -- --save FILE\n",
         },
         {
             options: "--reviewed reviewed.json --target x",

@@ -46,11 +46,11 @@ describe("the health rule for certificates", () => {
     });
 
     const repairs: [file: string, repair: RegExp][] = [
-        [apiServer, /^npm start renews certificates that expire within/],
-        ["/etc/kubernetes/admin.conf", /^npm start renews certificates that expire within/],
-        ["/etc/kubernetes/pki/kubelet.crt", /^npm start renews certificates that expire within/],
-        ["/etc/kubernetes/pki/apiserver-kubelet-client.crt", /^npm start renews certificates that expire within/],
-        ["/etc/kubernetes/pki/etcd/healthcheck-client.crt", /^npm start renews certificates that expire within/],
+        [apiServer, /^run npm start to renew certificates that expire within/],
+        ["/etc/kubernetes/admin.conf", /^run npm start to renew certificates that expire within/],
+        ["/etc/kubernetes/pki/kubelet.crt", /^run npm start to renew certificates that expire within/],
+        ["/etc/kubernetes/pki/apiserver-kubelet-client.crt", /^run npm start to renew certificates that expire within/],
+        ["/etc/kubernetes/pki/etcd/healthcheck-client.crt", /^run npm start to renew certificates that expire within/],
         ["/etc/kubernetes/pki/public.crt", /^kubeadm does not manage this certificate; replace it yourself/],
         ["/etc/kubernetes/pki/etcd/ca.crt", /^rotate all keys/],
         ["/etc/kubernetes/pki/front-proxy-ca.crt", /^rotate all keys/],

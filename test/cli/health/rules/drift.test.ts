@@ -18,7 +18,7 @@ describe("the health rule for drift", () => {
         {
             title: "notes a static pod of somebody else's",
             state: "unknown",
-            expected: `note, drift, worker-1: ${scheduler} is a static pod that is not in the configuration`,
+            expected: `note, drift, worker-1: ${scheduler} is a static pod manifest that is not in the configuration`,
         },
     ];
     table.forEach(({ title, state, expected }) => {

@@ -119,7 +119,7 @@ describe("the health rule for etcd", () => {
         {
             title: "does not report a member whose machine is unreachable",
             machines: { [first]: "timed out" },
-            expected: [`unknown, nodes, ${first}: no report over SSH: timed out`],
+            expected: [`unknown, nodes, ${first}: SSH check failed: timed out`],
         },
     ];
     table.forEach(({ title, machines, expected }) => {

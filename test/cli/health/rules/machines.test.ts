@@ -43,7 +43,7 @@ describe("the health rule for machines", () => {
 
     it("does not know what a machine is like that gives no report", () => {
         assert.deepEqual(findings({ machines: { "worker-1": "Host key verification failed." } }), [
-            "unknown, nodes, worker-1: no report over SSH: Host key verification failed.",
+            "unknown, nodes, worker-1: SSH check failed: Host key verification failed.",
         ]);
     });
 

@@ -41,7 +41,7 @@ describe("the health rule for nodes", () => {
         {
             title: "notes a kubelet that would cut its pods off at a shutdown",
             seen: { machines: { "worker-1": { delaysShutdown: false }, "worker-2": { delaysShutdown: true } } },
-            expected: ["note, nodes, worker-1: has a shutdownGracePeriod, but a shutdown would not wait for its pods"],
+            expected: ["note, nodes, worker-1: shutdownGracePeriod is set, but graceful node shutdown is not active"],
         },
         {
             title: "reports a machine that is no node",
@@ -109,7 +109,7 @@ describe("the health rule for nodes", () => {
             },
             expected: [
                 "wrong, nodes, worker-1: kubelet 1.36.4 is running, but 1.37.1 is configured",
-                "unknown, nodes, worker-1: no report over SSH: timed out",
+                "unknown, nodes, worker-1: SSH check failed: timed out",
             ],
         },
         {

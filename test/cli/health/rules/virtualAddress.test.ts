@@ -25,7 +25,7 @@ describe("the health rule for the virtual address", () => {
         {
             title: "does not say so while the one that has it may be one that is not reached",
             machines: { "control-plane-1": shares, "control-plane-2": "no route" },
-            expected: ["unknown, nodes, control-plane-2: no report over SSH: no route"],
+            expected: ["unknown, nodes, control-plane-2: SSH check failed: no route"],
         },
     ];
 

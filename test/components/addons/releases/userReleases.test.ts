@@ -23,7 +23,7 @@ describe("userReleases", () => {
     }
 
     for (const [title, content, expected] of [
-        ["Latin-1", Buffer.from(text, "latin1"), /not text in UTF-8/],
+        ["Latin-1", Buffer.from(text, "latin1"), /not UTF-8 text/],
         ["an empty file", "", /has no objects/],
         ["a duplicate", `${text}---\n${text}`, /ConfigMap a twice/],
         ["a code fence", "```yaml\n" + text + "```", /Markdown code fence/],

@@ -43,12 +43,12 @@ describe("the mode of kube-proxy", () => {
         {
             title: "the kernel is too old",
             stubs: { uname: "echo 5.10.0-30-amd64" },
-            reason: "its nftables mode needs kernel 5.13 or newer, but this machine runs 5.10.0-30-amd64",
+            reason: "nftables mode needs kernel 5.13 or newer, but this machine runs 5.10.0-30-amd64",
         },
         {
             title: "Kubernetes is older than 1.37",
             version: "1.36.4",
-            reason: "its nftables mode needs Kubernetes 1.37 or newer",
+            reason: "nftables mode needs Kubernetes 1.37 or newer",
         },
     ];
 

@@ -37,9 +37,9 @@ describe("the subnets of a VPC that was there", () => {
             to: inVpc({ privateSubnets: ["subnet-1a", "subnet-3b"], publicSubnets: otherSubnets }),
             expected: [
                 "awsVpc: privateSubnets: subnet-1a, subnet-1b cannot become subnet-1a, subnet-3b, " +
-                    `machines and load balancers are in these subnets; ${apart}`,
+                    `because machines and load balancers use the current subnets; ${apart}`,
                 "awsVpc: publicSubnets: subnet-2a, subnet-2b cannot become subnet-2a, subnet-3b, " +
-                    `machines and load balancers are in these subnets; ${apart}`,
+                    `because machines and load balancers use the current subnets; ${apart}`,
             ],
         },
         {
@@ -154,10 +154,10 @@ describe("the disks of machines on AWS", () => {
 
     it("do not become smaller", () => {
         assert.deepEqual(validateUpdate(large, disks({ batch: { disk: 60 } })), [
-            "awsMachines: batch: disk: 100 GiB cannot become 60, the volumes of batch-1, batch-2 cannot shrink; " +
+            "awsMachines: batch: disk: 100 GiB cannot become 60, because the volumes of batch-1, batch-2 cannot shrink; " +
                 'restore the previous value, or add these machines to the "replace" list in the same edit, ' +
                 "which deletes all data on their disks",
-            "awsMachines: bastion: disk: 32 GiB cannot become 16, the volumes of bastion cannot shrink; " +
+            "awsMachines: bastion: disk: 32 GiB cannot become 16, because the volumes of bastion cannot shrink; " +
                 'restore the previous value, or add these machines to the "replace" list in the same edit, ' +
                 "which deletes all data on their disks",
         ]);

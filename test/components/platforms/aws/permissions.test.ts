@@ -211,7 +211,7 @@ describe("a look at the caller's permissions", () => {
         ]);
         assert.equal(
             uncheckedPermissions(seen),
-            "permissions that depend on aws:RequestTag/team are not checked: ec2:RunInstances",
+            "permissions that depend on the IAM condition keys aws:RequestTag/team are not checked: ec2:RunInstances",
         );
     });
 

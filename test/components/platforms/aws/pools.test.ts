@@ -187,7 +187,7 @@ describe("AwsPools", () => {
     });
 
     const repair =
-        "npm start -- --replace '**::gpu-birth' replaces its instances using the latest image, which deletes all data on their disks";
+        "to switch to the latest image, run npm start -- --replace '**::gpu-birth' (this replaces the pool's instances and deletes all data on their disks)";
     [
         {
             title: "warn of an image that is withdrawn",

@@ -138,7 +138,7 @@ describe("what AWS cannot give is", () => {
             given: existing,
             seen: { vpc: { ...vpcSeen, cidr: "10.244.0.0/20", hasDns: false } },
             expected: [
-                "podSubnet: 10.244.0.0/16 overlaps 10.244.0.0/20 of vpc-1a; choose subnets that do not overlap",
+                "podSubnet: 10.244.0.0/16 overlaps 10.244.0.0/20 of vpc-1a; choose a CIDR outside the VPC",
                 "awsVpc: vpc-1a has DNS support or DNS hostnames disabled, so nodes cannot resolve the API server; enable both",
             ],
         },

@@ -66,7 +66,7 @@ describe("the keys of platform aws", () => {
         {
             title: "all control planes in one zone",
             given: { awsZones: zones.slice(0, 1) },
-            expected: ["awsZones: with one zone, a zone outage stops all 3 control planes; use 2 or 3"],
+            expected: ["awsZones: with one zone, a zone outage stops all 3 control planes; use 2 or 3 zones"],
         },
         {
             title: "a VPC that overlaps pods and Services",

@@ -24,7 +24,7 @@ describe("the preview of platform aws", () => {
     it("refuses a new cluster whose pods overlap a secondary network of its VPC", async () => {
         await assert.rejects(
             warningsOf(existing, secondNetwork("associated")),
-            /podSubnet: 10.244.0.0\/16 overlaps 10.244.0.0\/20 of vpc-1a; choose subnets that do not overlap/,
+            /podSubnet: 10.244.0.0\/16 overlaps 10.244.0.0\/20 of vpc-1a; choose a CIDR outside the VPC/,
         );
     });
 
@@ -42,7 +42,7 @@ describe("the preview of platform aws", () => {
         const answers = { [getOptions]: () => ({ domainNameServers: ["192.0.2.53", "10.9.0.2"] }) };
 
         assert.deepEqual(await warningsOf(existing, answers), [
-            "awsVpc: machines of vpc-1a use 192.0.2.53 for DNS, but only the Amazon-provided resolver knows the name of " +
+            "awsVpc: machines in vpc-1a use 192.0.2.53 for DNS, but only the Amazon-provided resolver knows the name of " +
                 "the API server; forward that name to the Amazon resolver, or use AmazonProvidedDNS in the DHCP options",
         ]);
     });
@@ -55,7 +55,7 @@ describe("the preview of platform aws", () => {
         const workerPools = { batch: { autoscaling: { min: 0, max: 80 }, maxUnavailable: 14 } };
 
         assert.deepEqual(await warningsOf({ awsVpc: { cidr: "10.0.0.0/24" }, workerPools }), [
-            "awsVpc: cidr: 10.0.0.0/24 has 59 addresses in a zone; machines, their replacements and the load balancer " +
+            "awsVpc: cidr: 10.0.0.0/24 has 59 addresses per zone, but while machines are being replaced a zone " +
                 "may need 60; use a larger CIDR for a new cluster, or fewer machines",
         ]);
     });

@@ -160,7 +160,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
         assert.deepEqual([run.status, run.stderr], [0, ""]);
         assert.match(
             run.stdout,
-            /^node-1: claiming the machine\nnode-1: resetting the machine, which was not cleaned up after its use as node-1\n/,
+            /^node-1: claiming the machine\nnode-1: resetting the machine, which still has leftovers from when it was node-1\n/,
         );
         assert.ok(!node.exists("/etc/kubernetes"));
         assert.equal(node.read(mark), "prod 1a2b\n10.0.0.11 key 1\nnode-1\n");
@@ -173,11 +173,11 @@ describe("claim-machine.sh, when a machine comes,", () => {
 
         const run = claimed();
 
-        assert.match(run.stdout, /node-1: resetting the machine, which was not cleaned up after its use as node-2\n/);
+        assert.match(run.stdout, /node-1: resetting the machine, which still has leftovers from when it was node-2\n/);
         assert.ok(!node.exists("/var/cache/pulumi-kubeadm"));
         assert.equal(
             node.run(claim, { ...values, NODE: "node-2" }, "delete").stdout,
-            "node-2: the machine is not this cluster's node-2, so it was not reset\n",
+            "node-2: the machine is not claimed by this cluster as node-2, so it was not reset\n",
         );
         assert.equal(node.read(mark), "prod 1a2b\n10.0.0.11 key\nnode-1\n");
     });
@@ -217,7 +217,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
         const run = claimed();
 
         assert.equal(run.status, 0, run.stderr);
-        assert.match(run.stdout, /\nnode-1: removing the ownership file that an interrupted update of prod left\n/);
+        assert.match(run.stdout, /\nnode-1: removing the ownership file left by an interrupted update of prod\n/);
         assert.equal(node.read(mark), "prod 1a2b\n10.0.0.11 key\nnode-1\n");
     });
 
@@ -363,7 +363,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         const run = resetNode();
 
         assert.deepEqual(run.stdout.trim().split("\n"), [
-            "node-1: stopping scheduled services",
+            "node-1: removing the snapshot and join services",
             "node-1: stopping the kubelet and all containers",
             "node-1: removing Kubernetes' network",
             "node-1: removing Kubernetes' files",
@@ -407,7 +407,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
 
             assert.match(
                 run.stdout,
-                /^node-1: killing a script left by an interrupted update\nnode-1: stopping scheduled services/,
+                /^node-1: killing a script left by an interrupted update\nnode-1: removing the snapshot and join services/,
             );
             assert.deepEqual(await ended, [null, "SIGKILL"]);
         });
@@ -415,7 +415,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         it("waits for it while it installs a package", () => {
             node.write(`/proc/${String(step.pid)}/comm`, "dpkg\n");
 
-            assert.match(resetNode().stdout, /^node-1: stopping scheduled services/);
+            assert.match(resetNode().stdout, /^node-1: removing the snapshot and join services/);
             assert.equal(step.kill(0), true);
         });
 
@@ -485,7 +485,10 @@ describe("claim-machine.sh, when a machine leaves,", () => {
             }
             const all = node.files();
 
-            assert.equal(resetNode().stdout, "node-1: the machine is not this cluster's node-1, so it was not reset\n");
+            assert.equal(
+                resetNode().stdout,
+                "node-1: the machine is not claimed by this cluster as node-1, so it was not reset\n",
+            );
             assert.deepEqual(node.files(), all);
         }
     });

@@ -137,7 +137,7 @@ describe("machines that are there", () => {
             title: "the way of the user's is not named",
             given: { hosts: hostsOf(["admin", "control-plane-1", "worker-1"]) },
             expected: [
-                'controlPlaneEndpoint: without a load-balancer entry under "hosts", set this key to the address of your own load balancer; for example api.example.com:6443; or set virtualAddress',
+                'controlPlaneEndpoint: without a load-balancer entry under "hosts", set this key to the address of your own load balancer (for example api.example.com:6443), or set virtualAddress',
             ],
         },
         {
@@ -209,7 +209,7 @@ describe("machines that are there", () => {
             expected: [
                 "hosts: worker-1 has the same address as control-plane-1",
                 "hosts: worker-1 has the same host key as control-plane-1; " +
-                    "generate new host keys on cloned machines with ssh-keygen -A",
+                    "if the machine is a clone, delete its SSH host keys, run ssh-keygen -A and restart sshd",
             ],
         },
         {

@@ -64,7 +64,7 @@ describe("virtualAddress", () => {
             title: "a single load balancer",
             given: { hosts: hostsOf(["load-balancer", ...controlPlanes]) },
             expected: [
-                'virtualAddress: failover needs more than a single load-balancer; add load-balancer-2 to the "hosts" key, ' +
+                'virtualAddress: failover is not possible with only one load-balancer; add load-balancer-2 to the "hosts" key, ' +
                     "or rename the existing load balancer to admin, so that the address fails over between the control planes",
             ],
         },

@@ -17,7 +17,7 @@ describe("load balancers of platform local", () => {
         [{ ...pair, replace: ["load-balancer-2"] }, /^$/],
         [{ replace: ["load-balancer-2"] }, /^replace: /],
         [{ localLoadBalancers: 3 }, /^localLoadBalancers: 3 is not supported; use 1 or 2$/],
-        [{ ...pair, ...overPort }, /^localLoadBalancers: 2 adds no redundancy with localSshPort/],
+        [{ ...pair, ...overPort }, /^localLoadBalancers: 2 adds no redundancy when localSshPort is set/],
         [{ localSshPort: 16443 }, /^localSshPort: 16443 is already used as localApiPort/],
         [{ localSshPort: 70000 }, /^localSshPort: 70000 /],
     ] as const) {

@@ -116,7 +116,7 @@ describe("the page of a status", () => {
     it("lists what was found, with what to do", () => {
         assert.match(
             page(status({ machines: { "worker-1": stopped } })),
-            /<li class="wrong"><strong>worker-1<\/strong> kubelet is not running \(inactive\)<span class="quiet">npm run repair; journalctl -u kubelet /,
+            /<li class="wrong"><strong>worker-1<\/strong> kubelet is not running \(inactive\)<span class="quiet">npm run repair; for the cause, run journalctl -u kubelet /,
         );
     });
 
