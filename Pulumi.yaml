@@ -20,7 +20,7 @@ config:
     description: Name of the cluster in kubeconfigs, as a DNS label; for example prod-1
     default: ""
   kubernetesVersion:
-    description: Full Kubernetes version, of a supported minor; for example 1.37.3
+    description: Kubernetes version, including the patch number; for example 1.37.3
     default: ""
   controlPlaneNodes:
     description: "Number of control planes: 1, 3, 5 or 7; for example 3"
@@ -65,7 +65,7 @@ config:
     description: DNS domain of the cluster's Services; for example cluster.local
     default: cluster.local
   dnsUpstreams:
-    description: DNS servers to which CoreDNS forwards names outside the cluster; for example [10.0.0.2, 10.0.0.3]
+    description: DNS servers to which CoreDNS forwards queries for external names; for example [10.0.0.2, 10.0.0.3]
     default: ""
   dnsStubDomains:
     description: "Maps a domain to the DNS servers that resolve it; for example {corp.example.com: [10.0.0.53]}"
@@ -104,7 +104,7 @@ config:
     description: "Extra flags for the kubelet on all nodes; for example {v: 2}"
     default: ""
   cloudProvider:
-    description: "Whether a cloud controller manager that you install initializes the nodes: external or none; for example external"
+    description: Set to external if you install a cloud controller manager to initialize the nodes, otherwise none; for example external
     default: ""
   kubeProxy:
     description: "KubeProxyConfiguration fields for all nodes; for example {metricsBindAddress: 0.0.0.0:10249}"
@@ -191,10 +191,10 @@ config:
     description: "Algorithm of the CAs and keys that are generated for a new cluster or a rotation: ECDSA-P256, ECDSA-P384, RSA-2048, RSA-3072 or RSA-4096; for example RSA-2048"
     default: ""
   rotation:
-    description: "Replaces the CAs, the service account key and the encryption seed, in the phases trust, sign and finish; for example {version: 2, phase: trust}"
+    description: "Rotates the CAs, the service account key and the keys that encrypt Secrets; for example {version: 2, phase: trust}"
     default: ""
   adoption:
-    description: "Takes over a running cluster on hosts: observe leaves its nodes as they are, and manage applies the configuration to them; for example observe"
+    description: "Takes over an existing cluster (requires platform: hosts): observe leaves its nodes as they are, and manage applies the configuration to them; for example observe"
     default: ""
   allowCgroupV1:
     description: Whether nodes may use cgroup v1, which Kubernetes rejects by default since 1.35; for example false
@@ -268,7 +268,7 @@ config:
     description: Localhost port for SSH access on platform local; for example 16022
     default: ""
   hosts:
-    description: "The existing machines of platform hosts by name, each with address and hostKey, and optionally host, port, user, identity and ipv6Address; for example {worker-1: {address: 10.0.0.21, hostKey: ssh-ed25519 AAAA}}"
+    description: "The existing machines to use on platform hosts, keyed by name; for example {worker-1: {address: 10.0.0.21, hostKey: ssh-ed25519 AAAA}}"
     default: {}
   virtualAddress:
     description: "Virtual IP for the API server: an unused address in the machines' network; for example 10.0.0.10"
@@ -294,7 +294,7 @@ config:
     description: CIDRs that may connect to the bastion and, if it is enabled, to the public API endpoint; for example [203.0.113.7/32]
     default: []
   awsBastion:
-    description: "An existing bastion to use instead of creating one: host, user, hostKey and from; for example {host: 203.0.113.9, user: admin, hostKey: ssh-ed25519 AAAA, from: sg-0a1b2c3d}"
+    description: "An existing bastion to use instead of creating one; for example {host: 203.0.113.9, user: admin, hostKey: ssh-ed25519 AAAA, from: sg-0a1b2c3d}"
     default: ""
   awsBastionKey:
     description: SSH private key for awsBastion; set it with pulumi config set --secret awsBastionKey

@@ -13,7 +13,10 @@ export const defaultChart: CiliumChart = {
     sha256: "0c7592eb75179ecf46dd3ec22145916f0164c4401214ea15afb5b230b1d11a21",
 };
 
-/** The default charts of all pulumi-kubeadm releases, so that a running cluster can keep its chart version. */
+/**
+ * Every Cilium chart that has been the default in a pulumi-kubeadm release. Old entries remain so that existing
+ * clusters can keep their version.
+ */
 export const knownCharts: readonly CiliumChart[] = [
     { version: "1.20.0", sha256: "c5f013912360d1a334f44ef25f36da59ba3414cdb48f466ee12d0c4fdff27883" },
     defaultChart,

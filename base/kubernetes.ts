@@ -25,8 +25,8 @@ export interface KubernetesMinor {
 }
 
 /**
- * The supported minors, oldest first. `offline/add-kubernetes.sh` appends to them. Image tags are kubeadm's defaults,
- * except for etcd in 1.35 and 1.36, whose default is too old for an upgrade to 1.37.
+ * The supported Kubernetes minor versions, oldest first. `offline/add-kubernetes.sh` appends new ones. Image tags are
+ * kubeadm's defaults, except for etcd in 1.35 and 1.36, whose default is too old for an upgrade to 1.37.
  */
 export const kubernetesMinors: Readonly<Record<string, KubernetesMinor>> = {
     "1.35": {

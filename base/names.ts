@@ -69,7 +69,7 @@ export function nearest(name: string, known: readonly string[]): string | undefi
     return ranked[0]?.candidate;
 }
 
-/** "did you mean …?" with the closest known name, or the hint `otherwise` if none is close. */
+/** Suggests the closest known name, as "did you mean NAME?". If no name is close, returns `otherwise`. */
 export function didYouMean(name: string, known: readonly string[], otherwise: string): string {
     const meant = nearest(name, known);
     return meant === undefined ? otherwise : `did you mean ${meant}?`;

@@ -4,7 +4,7 @@ export const apiServerPort = 6443;
 export const haproxyStatisticsPort = 8404;
 /** Health check path on the statistics port. Returns an error while HAProxy has no healthy API server. */
 export const haproxyHealthPath = "/health";
-/** The ports on which the load balancers accept the traffic of applications. */
+/** The ports on which the load balancers accept ingress traffic. */
 export const ingressPorts = { http: 80, https: 443 } as const;
 /** Traefik's node ports. They are in the static band of the NodePort range, which Kubernetes auto-assigns last. */
 export const ingressNodePorts = { http: 30070, https: 30071, health: 30072 } as const;

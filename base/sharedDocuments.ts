@@ -5,8 +5,8 @@
 export const documentType = "kubeadm:index:Document";
 
 /**
- * The YAML documents that several nodes share. Each is stored in a Pulumi component: `name` names the component, and
- * `key` its input. Control planes use all of the documents.
+ * The YAML documents that several nodes share. Each is stored as the input of its own Pulumi component. `name` is the
+ * name of the component, and `key` is the name of the input. Control planes use all of the documents.
  */
 export const sharedDocuments = [
     { key: "clusterConfiguration", name: "cluster-configuration", appliesToWorkers: false },
@@ -18,8 +18,8 @@ export const sharedDocuments = [
 export type SharedDocument = (typeof sharedDocuments)[number]["key"];
 
 /**
- * Appends a document separator. Pulumi prints a changed string in full if it is a single YAML document, and otherwise
- * prints only the lines around the change.
+ * Appends "---" to keep Pulumi's diffs short. Pulumi prints a changed string in full if it is a single YAML document,
+ * and otherwise prints only the lines around the change.
  */
 export function asLines(yaml: string): string {
     return `${yaml}---\n`;

@@ -23,7 +23,7 @@ export const flannelImages = [
     `ghcr.io/flannel-io/flannel-cni-plugin:v${software.flannelCniPlugin}`,
 ] as const;
 
-/** The addon that enforces NetworkPolicies, which flannel alone does not. */
+/** The image of the addon that enforces NetworkPolicies. flannel does not enforce them itself. */
 export const networkPoliciesImage = `registry.k8s.io/networking/kube-network-policies:v${software.networkPolicies}`;
 
 /** The addon behind `kubectl top` and HorizontalPodAutoscalers. */

@@ -8,8 +8,8 @@ interface OutputInternals {
 }
 
 /**
- * The same value, still secret or unknown if it was, but without its resource dependencies. Pulumi stores a URN for
- * each dependency of each input, which would otherwise be most of a small resource's state.
+ * Strips the resource dependencies from a value. Secret values stay secret, and unknown values stay unknown. Pulumi
+ * stores a URN for each dependency of each input, and those URNs can make up most of a small resource's state.
  */
 export function withoutDependencies<T>(value: pulumi.Input<T>): pulumi.Output<pulumi.Unwrap<T>> {
     const output = pulumi.output(value) as unknown as OutputInternals;

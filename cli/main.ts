@@ -52,7 +52,7 @@ function addStackOptions(command: Command): void {
         .option("-C, --cwd <folder>", "run as if started in the given folder")
         .option(
             "-s, --stack <name>",
-            "the stack; defaults to PULUMI_STACK if set, else dev (or the selected stack in your own Pulumi program)",
+            "stack name; defaults to PULUMI_STACK, then to dev (in your own Pulumi program, to the selected stack)",
         );
 }
 
@@ -68,7 +68,7 @@ function addCommand(program: Command, definition: Definition): void {
         addStackOptions(command);
     }
     if (definition.selectsCluster === true) {
-        command.option("--cluster <name>", "the cluster, if the stack has several");
+        command.option("--cluster <name>", "which cluster to use, if the stack has several");
     }
     command.action(async () => {
         process.exitCode = await run(definition, command, { ...program.opts(), ...command.opts() });

@@ -38,7 +38,7 @@ export interface KubeadmClusterArgs {
      */
     clusterName?: pulumi.Input<string>;
     /**
-     * Full Kubernetes version, of a supported minor.
+     * Kubernetes version, including the patch number. Its minor version must be supported.
      */
     kubernetesVersion?: pulumi.Input<string>;
     /**
@@ -87,7 +87,7 @@ export interface KubeadmClusterArgs {
      */
     dnsDomain?: pulumi.Input<string>;
     /**
-     * DNS servers to which CoreDNS forwards names outside the cluster.
+     * DNS servers to which CoreDNS forwards queries for external names.
      */
     dnsUpstreams?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -95,13 +95,13 @@ export interface KubeadmClusterArgs {
      */
     dnsStubDomains?: pulumi.Input<Record<string, any>>;
     /**
-     * Additional names and addresses for the API server certificate. The endpoint, 127.0.0.1 and kubeadm's
-     * defaults are always included.
+     * Additional names and addresses for the API server certificate. The control plane endpoint, 127.0.0.1 and
+     * kubeadm's defaults are always included.
      */
     certSANs?: pulumi.Input<pulumi.Input<string>[]>;
     /**
      * Additional names and addresses for the server and peer certificates of all etcd members, stacked or
-     * external. A change reissues them without a restart.
+     * external. Changing the list reissues the certificates without a restart.
      */
     etcdCertSANs?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -141,8 +141,8 @@ export interface KubeadmClusterArgs {
      */
     kubeletExtraArgs?: pulumi.Input<Record<string, any>>;
     /**
-     * Whether a cloud controller manager that you install initializes the nodes: `external` or `none`. A node
-     * keeps the value that it joined with.
+     * Set to `external` if you install a cloud controller manager to initialize the nodes, otherwise `none`. A
+     * node keeps the value that it joined with.
      */
     cloudProvider?: pulumi.Input<string>;
     /**
@@ -265,13 +265,13 @@ export interface KubeadmClusterArgs {
      */
     keyAlgorithm?: pulumi.Input<string>;
     /**
-     * Replaces the CAs, the service account key and the encryption seed, in the phases `trust`, `sign` and
-     * `finish`.
+     * Rotates the CAs, the service account key and the keys that encrypt Secrets. A rotation has three phases:
+     * `trust`, `sign` and `finish`.
      */
     rotation?: pulumi.Input<Record<string, any>>;
     /**
-     * Takes over a running cluster on `hosts`: `observe` leaves its nodes as they are, and `manage` applies the
-     * configuration to them.
+     * Takes over an existing cluster (requires `platform: hosts`): `observe` leaves its nodes as they are, and
+     * `manage` applies the configuration to them.
      */
     adoption?: pulumi.Input<string>;
     /**
@@ -348,12 +348,12 @@ export interface KubeadmClusterArgs {
     restoreFrom?: pulumi.Input<string>;
     /**
      * Base URL (`https://`, `http://` or `file://`) of a mirror that replaces all download sites. On platform
-     * `local`, `npm start` downloads from it.
+     * `local`, `npm start` also uses the mirror for its downloads.
      */
     mirror?: pulumi.Input<string>;
     /**
-     * The existing machines of platform `hosts` by name, each with `address` and `hostKey`, and optionally `host`,
-     * `port`, `user`, `identity` and `ipv6Address`.
+     * The existing machines to use on platform `hosts`, keyed by name. Each entry requires `address` and
+     * `hostKey`, and may set `host`, `port`, `user`, `identity` and `ipv6Address`.
      */
     hosts: Record<string, KubeadmHost>;
     /**

@@ -56,7 +56,10 @@ export function orderedEntries({ manifests = [], charts = [] }: AddonConfig): Ad
     return order([...manifests, ...charts]);
 }
 
-/** The files that the admin machine downloads for the optional addons, in the format of `downloadLines`. */
+/**
+ * The files to download for the optional addons, as formatted by `downloadLines`. They are downloaded on the machine
+ * that runs kubectl.
+ */
 export function addonDownloads(config: AddonConfig): string[] {
     const files = softwareOf(config).flatMap((each) => each.files);
     return [...((config.charts ?? []).length > 0 ? helmDownloads : []), ...fileDownloads(files)];
@@ -92,7 +95,7 @@ export function ingressNodes(config: ClusterConfig): string[] {
     );
 }
 
-/** How many nodes can run Traefik (one replica each), with autoscaling pools at their minimum size. */
+/** How many nodes can run Traefik (one replica each), assuming that autoscaling pools are at minimum size. */
 export function ingressCapacity(config: ClusterConfig): number {
     const pools = autoscalingPools(config).filter(({ taints }) => acceptsPods(taints));
     return pools.reduce((sum, { min }) => sum + min, ingressNodes(config).length);

@@ -24,7 +24,7 @@ export interface Effect extends Impact {
     readonly cause: string;
 }
 
-/** A list with one effect on these nodes, or an empty list if there are no nodes. */
+/** Builds the preview entry for a change to `nodes`, as a one-item list. The list is empty if `nodes` is empty. */
 export function effectOn(nodes: readonly string[], impact: Impact | string, cause = ""): Effect[] {
     return nodes.length === 0 ? [] : [{ nodes, ...(typeof impact === "string" ? { text: impact } : impact), cause }];
 }
@@ -40,7 +40,7 @@ export interface SettingEffect {
     readonly restartsApiServer?: boolean;
     readonly controlPlane?: string;
     readonly worker?: string;
-    /** The effect on autoscaling instances, which are replaced instead of reconfigured. */
+    /** The effect on the instances of autoscaling pools, which are replaced instead of reconfigured. */
     readonly instances?: string;
 }
 

@@ -44,7 +44,6 @@ interface Absent {
     readonly absent: string;
 }
 
-/** Key definitions by name. */
 export type Keys = Readonly<Record<string, Key>>;
 
 /** The names of the keys whose definition has the given field, such as `default`. */

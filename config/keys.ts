@@ -65,7 +65,10 @@ export const clusterKeys = {
         example: "prod-1",
         fixed: "names the cluster in every kubeconfig",
     },
-    /** Full Kubernetes version, of a [supported minor](tasks/upgrade.md#supported-versions). */
+    /**
+     * Kubernetes version, including the patch number. Its minor version must be
+     * [supported](tasks/upgrade.md#supported-versions).
+     */
     kubernetesVersion: {
         type: "text",
         read: (value) => bareVersion(text(value)),
@@ -155,7 +158,7 @@ export const clusterKeys = {
         default: "cluster.local",
         fixed: "sets a value that is written into pods and certificates",
     },
-    /** DNS servers to which CoreDNS forwards names outside the cluster. See [DNS forwarding](#dns-forwarding). */
+    /** DNS servers to which CoreDNS forwards queries for external names. See [DNS forwarding](#dns-forwarding). */
     dnsUpstreams: {
         type: "list of text",
         read: dnsServers,
@@ -172,8 +175,8 @@ export const clusterKeys = {
         setting: restarts.coredns,
     },
     /**
-     * Additional names and addresses for the API server certificate. The endpoint, 127.0.0.1 and kubeadm's defaults are
-     * always included.
+     * Additional names and addresses for the API server certificate. The control plane endpoint, 127.0.0.1 and
+     * kubeadm's defaults are always included.
      */
     certSANs: {
         type: "list of text",
@@ -183,8 +186,8 @@ export const clusterKeys = {
         setting: restarts.apiServer,
     },
     /**
-     * Additional names and addresses for the server and peer certificates of all etcd members, stacked or external. A
-     * change reissues them without a restart.
+     * Additional names and addresses for the server and peer certificates of all etcd members, stacked or external.
+     * Changing the list reissues the certificates without a restart.
      */
     etcdCertSANs: {
         type: "list of text",
@@ -248,8 +251,8 @@ export const clusterKeys = {
     /** Extra flags for the kubelet on all nodes. See [kubelet flags](#kubelet-flags). */
     kubeletExtraArgs: { type: "map of flags", read: extraArgs, absent: "`{}`", example: "{v: 2}" },
     /**
-     * Whether a cloud controller manager that you install initializes the nodes: `external` or `none`. A node keeps the
-     * value that it joined with. See [cloud provider](#external-cloud-provider).
+     * Set to `external` if you install a cloud controller manager to initialize the nodes, otherwise `none`. A node
+     * keeps the value that it joined with. See [cloud provider](#external-cloud-provider).
      */
     cloudProvider: { type: "text", read: oneOf(["external", "none"]), absent: "`none`", example: "external" },
     /** KubeProxyConfiguration fields for all nodes. */
@@ -413,13 +416,13 @@ export const clusterKeys = {
         example: "RSA-2048",
     },
     /**
-     * Replaces the CAs, the service account key and the encryption seed, in the phases `trust`, `sign` and `finish`.
-     * See [rotation](tasks/keys.md#rotate-all-keys).
+     * Rotates the CAs, the service account key and the keys that encrypt Secrets. A rotation has three phases: `trust`,
+     * `sign` and `finish`. See [rotation](tasks/keys.md#rotate-all-keys).
      */
     rotation: { type: "map", read: rotation, absent: "none", example: "{version: 2, phase: trust}" },
     /**
-     * Takes over a running cluster on `hosts`: `observe` leaves its nodes as they are, and `manage` applies the
-     * configuration to them. See [adopt a cluster](tasks/adopt.md).
+     * Takes over an existing cluster (requires `platform: hosts`): `observe` leaves its nodes as they are, and `manage`
+     * applies the configuration to them. See [adopt a cluster](tasks/adopt.md).
      */
     adoption: { type: "text", read: oneOf(["observe", "manage"]), absent: "none", example: "observe" },
     /** Whether nodes may use cgroup v1, which Kubernetes rejects by default since 1.35. */
@@ -526,7 +529,7 @@ export const clusterKeys = {
     },
     /**
      * Base URL (`https://`, `http://` or `file://`) of a mirror that replaces all download sites. On platform `local`,
-     * `npm start` downloads from it.
+     * `npm start` also uses the mirror for its downloads.
      */
     mirror: {
         type: "URL",

@@ -26,7 +26,7 @@ export interface Pool {
 /** A pool backed by an AWS Auto Scaling group, whose instances join the cluster on boot. */
 export interface AutoscalingPool extends Omit<Pool, "nodes" | "role" | "size">, Autoscaling {}
 
-/** CPU and memory of a machine. The platform chooses omitted values. */
+/** CPU and memory of a machine. An omitted field gets the platform's default. */
 export interface MachineSize {
     readonly cpus?: number;
     readonly memoryMebibytes?: number;

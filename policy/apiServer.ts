@@ -6,7 +6,7 @@ export const clusterType = "pulumi-kubeadm:index:KubeadmCluster";
 
 /** The API server settings that the policy pack checks. */
 export interface ApiServer {
-    /** For example `v1.37.1`. */
+    /** The Kubernetes version, such as `v1.37.1`. */
     readonly version: string;
     /** The names of the API server's extra flags, such as `audit-log-path`. */
     readonly flags: readonly string[];

@@ -11,7 +11,7 @@ export interface Rule {
     /** What the policy requires, and why. */
     readonly description: string;
     readonly enforcementLevel: "mandatory" | "advisory";
-    /** Set for rules about API server settings. These rules also check the Pulumi outputs of a KubeadmCluster. */
+    /** True if the rule checks API server settings. Such a rule also runs on each KubeadmCluster's outputs. */
     readonly checksApiServer?: boolean;
     /** Lists a resource's violations, each with its fix. Empty if the resource complies. */
     readonly problems: (resource: Resource, settings: Settings) => readonly string[];

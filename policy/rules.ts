@@ -36,9 +36,10 @@ export const rules: readonly Rule[] = [
             const sources = [known(props, "cidrIpv4"), known(props, "cidrIpv6")];
             const source = anywhere.find((cidr) => sources.includes(cidr));
             const open = guardedPorts.filter((port) => isOpen(props, port));
+            const subject = open.length === 1 ? `port ${open.join()} is` : `ports ${open.join(" and ")} are`;
             return source === undefined || open.length === 0
                 ? []
-                : [`port ${open.join(" and ")} is open to ${source}; set awsAllowedCidrs to your own networks`];
+                : [`${subject} open to ${source}; set awsAllowedCidrs to your own networks`];
         },
     },
     {
@@ -63,7 +64,7 @@ export const rules: readonly Rule[] = [
             lacksFlag(resource, "encryption-provider-config")
                 ? [
                       "Secrets are stored unencrypted in etcd; set encryptionKeyVersion to 1, or put an EncryptionConfiguration into controlPlaneFiles, " +
-                          "and name it in apiServerExtraArgs as encryption-provider-config",
+                          "and set encryption-provider-config in apiServerExtraArgs to its path",
                   ]
                 : [],
     },
@@ -134,7 +135,7 @@ function hostKeyProblem(connection: unknown, where: string): string[] {
     if (!isObject(connection)) {
         return [];
     }
-    // A host key that this update creates is unknown in the preview, and counts as set.
+    // Treat an unknown host key as set: a key generated during `pulumi up` has no value in the preview.
     return "hostKey" in connection && known(connection, "hostKey") !== ""
         ? []
         : [`${where} accepts any SSH host key; set its hostKey`];
@@ -145,7 +146,7 @@ function isOpen(props: Readonly<Record<string, unknown>>, port: number): boolean
     return protocol === "-1" || (typeof from === "number" && typeof to === "number" && from <= port && port <= to);
 }
 
-/** Whether the resource describes an API server that has none of these flags. */
+/** Whether the resource describes an API server that has none of the flags in `names`. */
 function lacksFlag(resource: Resource, ...names: readonly string[]): boolean {
     return apiServerOf(resource)?.flags.some((flag) => names.includes(flag)) === false;
 }

@@ -2,7 +2,7 @@
 # Compares `pulumi up` with a plain script of kubeadm commands, then times changes to the cluster. Writes bench.json.
 #   --rounds N                 the number of rounds; 2 by default.
 #   --upgrade-from VERSION     also measures an upgrade.
-#   --changes-with-workers N   measures only changes, on N workers: changing a flag and replacing a control plane.
+#   --changes-with-workers N   times only a flag change and a control plane replacement, in a cluster with N workers.
 #                              --only flag or --only replace picks one; --upgrade-from measures the upgrade instead.
 #   --sizes N,N                measures state size, previews and SSH connections with N simulated workers.
 #                              Prints the results instead of writing bench.json.

@@ -110,7 +110,7 @@ function mapKeys<T>(describe: (name: string, key: Key, description: string) => T
     );
 }
 
-/** Rewrites all generated text, already formatted as Prettier would. */
+/** Regenerates the config key descriptions in Pulumi.yaml and other files. The output follows Prettier's style. */
 function main(): void {
     rewrite("Pulumi.yaml", /^config:\n.*/ms, stringify({ config: schema() }, { lineWidth: 0 }));
     rewrite("docs/configuration.md", /^- \*\*`.*?\n(?=\n)/ms, list());

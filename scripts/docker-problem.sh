@@ -34,7 +34,7 @@ installation_problem() {
   fi
 }
 
-# daemon_problem INFO: prints why a daemon that responds is unsuitable.
+# daemon_problem INFO: prints why the running Docker daemon cannot host a local cluster, or nothing if it can.
 daemon_problem() {
   if [[ $(docker_endpoint) == ssh://* ]]; then
     echo "the Docker daemon runs on another computer, $unreachable; platform local requires $engine"

@@ -43,7 +43,7 @@ start_docker_daemon() {
   fi
   wait_for_daemon_exit
   started_daemon_runs || rm --force "$dockerd_pid"
-  say "starting the Docker daemon, since there is no systemd; to stop it later, run npm stop"
+  say "starting the Docker daemon directly, since systemd is not running; to stop the daemon later, run npm stop"
   setsid dockerd --data-root "$CACHE/docker" --pidfile "$dockerd_pid" >"$CACHE/dockerd.log" 2>&1 </dev/null 9>&- &
   local _
   for _ in {1..150}; do

@@ -63,8 +63,8 @@ get_addons() {
   done
 }
 
-# is_current KIND PATH SHA256: whether the mirror's copy of an addon's file or image is up to date. A copy that was
-# built offline counts only if the mirror at BASE_URL lists the same checksum.
+# is_current KIND PATH SHA256: whether an addon's file or image is up to date in the local mirror. A copy that was
+# built offline is up to date only if the upstream mirror at BASE_URL lists the same checksum.
 is_current() {
   local path=$2 found
   [[ $1 != image ]] || path=images/$2.tar

@@ -27,9 +27,9 @@ report_percent() {
 }
 
 fail_download() {
-  fail "$1 could not be downloaded; run the same command again to resume, or use --offline to build instead"
+  fail "$1 could not be downloaded; run the same command again to resume, or use --offline to build from source instead"
 }
 
 fail_checksum() {
-  fail "$1 does not match its published checksum and is not used: the file was changed in transit or at its source; run the same command again, or use --offline to build instead"
+  fail "$1 does not match its published checksum and is not used: the file was changed in transit or at its source; run the same command again, or use --offline to build from source instead"
 }

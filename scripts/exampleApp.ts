@@ -102,8 +102,8 @@ async function install(): Promise<void> {
 }
 
 /**
- * Creates a stack if it is missing, and returns the path of its config file. The file works only with the cluster's
- * passphrase, so it is moved to the cluster's folder, which `npm stop` deletes.
+ * Creates a Pulumi stack if it is missing, and returns the path of its config file. The file is tied to the Pulumi
+ * passphrase of the cluster's stack, so it is kept in that stack's state folder, and `npm stop` deletes both together.
  */
 async function selectStack(app: Stack, settings: string): Promise<string> {
     const [created, file] = [join(app.project, `Pulumi.${app.name}.yaml`), join(app.folder, settings)];

@@ -5,9 +5,9 @@
 source "$(dirname "${BASH_SOURCE[0]}")/cache.sh"
 MIRROR=$CACHE/mirror
 
-# mirror_is_complete KUBERNETES ARCH ORIGIN: whether the mirror has all files of this version, and got them either from
-# the official sites or from ORIGIN (such as another mirror's URL). Pass `shared` as KUBERNETES to check the files that
-# all versions use.
+# mirror_is_complete KUBERNETES ARCH ORIGIN: whether the mirror has all files for the Kubernetes version KUBERNETES.
+# The files must have come from the official sites or from ORIGIN (such as another mirror's URL). Pass `shared` instead
+# of a version to check the files that all versions use.
 mirror_is_complete() {
   local origin
   origin=$(cat "$MIRROR/.complete/$1-$2" 2>/dev/null) || return 1
@@ -32,7 +32,8 @@ publish_mirror() {
   printf '%s\n' "$3" >"$complete"
 }
 
-# checksum_in_mirror PATH: prints the file's entry in SHA256SUMS, or nothing if the file or its entry is missing.
+# checksum_in_mirror PATH: prints the checksum that SHA256SUMS lists for PATH. Prints nothing if the file is missing
+# or not listed.
 checksum_in_mirror() {
   [[ ! -e $MIRROR/$1 || ! -e $MIRROR/SHA256SUMS ]] || awk -v path="$1" '$2 == path { print $1 }' "$MIRROR/SHA256SUMS"
 }

@@ -64,8 +64,8 @@ function correctedCommand(script, { before, after }) {
     if (script === "start" && args.includes("--dry-run")) {
         return `${prefix}npm run review`;
     }
-    // npm's log distorts two kubectl flags: -f appears as --force, and --dry-run=VALUE as two words. The original
-    // command is then unknown.
+    // npm's log shows kubectl's -f as --force, and splits --dry-run=VALUE into two words. If either appears, the
+    // command that the user typed cannot be reconstructed.
     const isUncertain = script === "kubectl" && (args.includes("--force") || args.includes("--dry-run"));
     if (!before.includes(script) || isUncertain || /secret|passw|token|auth/i.test(args.join(" "))) {
         return `${prefix}${command} -- ARGUMENTS`;

@@ -23,7 +23,7 @@ planned() {
   }
 }
 
-# say MESSAGE: prints a line on stderr, in place of the CLI's progress line.
+# say MESSAGE: erases the CLI's progress line, if one is shown, then prints MESSAGE on stderr.
 say() {
   [[ -z ${PROGRESS:-} || ! -t 2 || ${TERM:-dumb} == dumb || -n ${CI:-} ]] || printf '\r\e[K' >&2
   printf '%s\n' "$*" >&2

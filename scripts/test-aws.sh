@@ -39,7 +39,7 @@ begin() {
 
 print_cost() {
   echo "This creates up to 8 small instances, a NAT gateway and a load balancer in $AWS_REGION, for about 0.50 US dollars an hour"
-  echo "(prices of eu-central-1, docs/aws.md#cost). Expect 2 hours and 1 to 2 dollars; after 4 hours the test gives up and cleans up."
+  echo "(at eu-central-1 prices; see docs/aws.md#cost). The test takes about 2 hours and costs 1 to 2 dollars; after 4 hours it gives up and cleans up."
 }
 
 check_requirements() {
@@ -97,7 +97,7 @@ await_keeper() {
   rm --force "$RUN/status"
   exec 8>"$RUN/awaited"
   flock 8
-  trap 'flock --unlock 8; echo "cleaning up, which continues even if this terminal is closed"' INT
+  trap 'flock --unlock 8; echo "cleaning up; the cleanup continues even if this terminal is closed"' INT
   setsid --fork scripts/test-aws/keeper.sh "$@" </dev/null &>>"$RUN/log" 8>&-
   exec 9>&-
   flock "$RUN/lock" true 8>&- &

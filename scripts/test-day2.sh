@@ -2,9 +2,10 @@
 # Prepares this computer as `npm start` does, then runs the named day-two scenarios (files in
 # test/e2e/scenarios/dayTwo). The default, `lifeCycle`, fits into a CI run on a slow machine. --all runs every scenario
 # that has not passed with the current source files; see docs/releasing.md.
-#   E2E_KILLS   the tests can kill Pulumi at ten points, each in a separate update. N selects the first N (default 2),
-#               and 4-10 selects a range. The upgrade test uses all ten points during a single upgrade.
-#               For `deadMachine`, it is how often each machine is killed (default 1).
+#   E2E_KILLS   when the tests kill Pulumi. There are ten kill points, each tested in a separate `pulumi up`.
+#               E2E_KILLS=2 (the default) tests the first two, and E2E_KILLS=4-10 tests points 4 to 10.
+#               The upgrade test uses all ten points during a single upgrade.
+#               In the scenario `deadMachine`, E2E_KILLS is the number of times each machine is killed (default 1).
 #   E2E_YEARS   how many times the scenario `years` repeats its changes.
 #   E2E_KEEP=1  `adoptOwn` and `adoptKubeadm` keep their machines and stack, so that mocha's --grep can resume them.
 #   E2E_KVM=1   virtual machines use KVM instead of emulation.

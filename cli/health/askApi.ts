@@ -26,7 +26,7 @@ interface Kubeconfig {
 
 const limitMilliseconds = 10_000;
 
-/** Parses a kubeconfig that the program generated. `server` replaces its URL. */
+/** Parses a kubeconfig that pulumi-kubeadm generated. `server`, if given, overrides the API server URL. */
 export function accessOf(kubeconfig: string, server?: string): Access {
     const { clusters, users } = parse(kubeconfig) as Kubeconfig;
     const [{ cluster }] = clusters;
@@ -88,7 +88,7 @@ export function callApi(
     return new Promise((resolve, reject) => {
         const headers = patch === undefined ? {} : { "content-type": "application/merge-patch+json" };
         const signal = AbortSignal.timeout(limitMilliseconds);
-        // The cluster's CA may be an intermediate one, and the kubeconfig does not have its root.
+        // The cluster CA may be an intermediate CA, and the kubeconfig does not include the root certificate.
         const options = { ...credentials, allowPartialTrustChain: true, method, headers, signal };
         const call = request(new URL(path, server), options);
         call.once("error", (error) => {

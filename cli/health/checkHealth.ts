@@ -67,8 +67,8 @@ function checkManaged(described: Described, seen: Observation, limits: Limits): 
 }
 
 /**
- * `obstacle` is a problem that makes it unsafe to reapply the configuration. If any fix of `finding` would reapply it,
- * this drops all of that finding's fixes. Fixes such as starting a service or freeing space in etcd are always safe.
+ * Removes all automatic fixes from `finding` if any of them would reapply the configuration, which is unsafe until
+ * `obstacle` is resolved. Fixes such as starting a service or freeing space in etcd are always safe.
  */
 function withoutUnsafeFixes(finding: Finding, obstacle: Finding): Finding {
     const { fixes = [], ...rest } = finding;

@@ -18,7 +18,7 @@ export interface Alarm {
 export interface EtcdMember {
     readonly id: string;
     readonly clusterId: string;
-    /** The id of the leader; "0" or empty without one. */
+    /** "0" or empty if there is no leader. */
     readonly leaderId: string;
     readonly version: string;
     readonly sizeBytes: number;
@@ -41,7 +41,7 @@ export function etcdMember(answers: EtcdAnswers): EtcdMember {
     }
 }
 
-/** Parses the responses. etcd's JSON gateway omits fields that are zero, and encodes 64-bit numbers as strings. */
+/** Parses responses from etcd's JSON gateway, which omits zero fields and encodes 64-bit numbers as strings. */
 function readAnswers(answers: EtcdAnswers): EtcdMember {
     const status = fieldsOf(answers["status"]);
     const header = new Map<string, unknown>(Object.entries(status.get("header") ?? {}));

@@ -51,7 +51,7 @@ export type HealthIn = (section: Section, subject: string) => Health;
 /** Maps the cluster's health to the exit code of `npm run status`. */
 export const exitCodes: Readonly<Record<Health, number>> = { healthy: 0, wrong: 1, unknown: 2 };
 
-/** The section of the status that lists the services of a machine with this role. */
+/** The section of the `npm run status` output that covers machines with this role. */
 export function sectionOf(role: Role): Section {
     return role === "etcd" ? "etcd" : role === "load-balancer" ? "load balancers" : "nodes";
 }

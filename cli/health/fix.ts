@@ -14,7 +14,7 @@ export type Fix =
     | { readonly kind: "pod"; readonly namespace: string; readonly name: string }
     /** Prepares an edited or deleted Kubernetes object so that reapplying its manifest restores it. */
     | { readonly kind: "object"; readonly path: string }
-    /** Reruns a Pulumi Command. `name` is its resource name without the cluster or component prefix. */
+    /** Reruns a setup script. `name` is the script's Pulumi resource name, unprefixed, such as `worker-1-prepare`. */
     | { readonly kind: "step"; readonly name: string };
 
 /** The advice and fixes for a finding that the `repair` command can resolve. `more` is appended to the advice. */
@@ -23,8 +23,8 @@ export function repairedBy(fixes: readonly Fix[], more?: string): { repair: stri
 }
 
 /**
- * A fix that reruns one of a machine's setup scripts. For a worker, `step` is ignored and `prepare` is rerun, which
- * makes the pool's rolling update rerun all of that worker's scripts.
+ * A fix that reruns the setup script named `step` on a machine. On a worker it always reruns prepare.sh instead,
+ * because that causes all of the worker's other scripts to run again too.
  */
 export function rerun(
     { name, machineName = name, role }: DescribedMachine,
@@ -34,7 +34,7 @@ export function rerun(
     return { kind: "step", name: `${machineName}-${own}` };
 }
 
-/** Installs a binary again, although the machine has recorded it as installed. */
+/** The fixes that reinstall a binary: clear the machine's record that it is installed, then rerun the setup script. */
 export function reinstall(machine: DescribedMachine, target: string): Fix[] {
     return [{ kind: "machine", machine: machine.name, action: "forget", target }, rerun(machine, "settle")];
 }

@@ -274,7 +274,8 @@ report_files() {
   done
 }
 
-# Prints which of FILES are missing, the values of SYSCTLS, and whether swap is on although the kubelet needs it off.
+# Prints the paths in FILES that are missing and the value of each kernel parameter in SYSCTLS. Also reports if swap is
+# on and the kubelet does not allow it.
 report_installation() {
   local name
   for name in "${FILES[@]}"; do

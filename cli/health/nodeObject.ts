@@ -8,7 +8,7 @@ export interface NodeObject {
     readonly since: Date;
     /** The message of the Ready condition. */
     readonly message: string;
-    /** Other conditions that affect pods, with their messages: "DiskPressure: kubelet has disk pressure". */
+    /** The node's active problem conditions, such as "DiskPressure: kubelet has disk pressure". */
     readonly pressures: readonly string[];
     /** The kubelet's version without the leading v, such as 1.37.1. */
     readonly kubeletVersion: string;

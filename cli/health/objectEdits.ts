@@ -45,7 +45,7 @@ const content = /^(spec|data|rules|subjects)\b/;
 /** Fields that users and tools may set: `kubectl rollout restart`, for example, annotates the pod template. */
 const unmanaged = /^(spec\.template\.metadata\.annotations|spec\.trafficDistribution|data\.jws-kubeconfig)/;
 
-/** The fields that someone else has changed or added. */
+/** The fields that were changed or added by a field manager other than the one that created the object. */
 export function editsOf(
     { manager: own, allowsEdits }: OwnedObject,
     { metadata: { managedFields = [] } }: LiveObject,
@@ -95,7 +95,7 @@ function absent(wanted: unknown, live: unknown, path: string): string[] {
     );
 }
 
-/** The paths of all fields in a tree. */
+/** The path of every leaf in a FieldsV1 tree. */
 export function leavesOf(fields: Fields): string[][] {
     return Object.entries(fields).flatMap(([key, below]) =>
         Object.keys(below).length === 0 ? [[key]] : leavesOf(below).map((path) => [key, ...path]),

@@ -17,8 +17,8 @@ export interface Observation {
     readonly machines: ReadonlyMap<string, Result<MachineReport>>;
     readonly api: Result<ApiAnswer>;
     /**
-     * The managed Kubernetes objects that exist, by API path. This and `risks` are absent if `Described.inventory` is
-     * absent or the API server is unreachable.
+     * The live state of the Kubernetes objects that the stack manages, by API path. `objects` and `risks` are both
+     * absent if the API server is unreachable or `Described.inventory` is undefined.
      */
     readonly objects?: Result<ReadonlyMap<string, LiveObject>>;
     readonly risks?: Result<readonly Risk[]>;

@@ -5,15 +5,15 @@ export const observedNote: Finding = {
     section: "cluster",
     subject: "cluster",
     what: "is not managed (adoption: observe): updates do not change its nodes, and drift is not checked",
-    repair: "to manage it, set adoption to manage, then run npm run review and npm start (docs/tasks/adopt.md)",
+    repair: "to change that, set adoption to manage, then run npm run review and npm start (docs/tasks/adopt.md)",
 };
 
 /** Matches advice that does not work with `adoption: observe`, or that would reset or remove a node. */
 const changesNodes = /npm (start|run repair|run reboot)|\breplac|member remove|delete node/;
 
 /**
- * Adapts a finding to `adoption: observe`: removes its fixes, and cuts off its advice at the first instruction that
- * would change a node.
+ * Adapts a finding for a cluster whose nodes pulumi-kubeadm must not change (`adoption: observe`). Removes the
+ * automatic fixes, and truncates the advice at the first instruction that would change a node.
  */
 export function withManualAdvice({ severity, section, subject, what, repair }: Finding): Finding {
     const clauses = repair.split("; ");

@@ -68,7 +68,7 @@ export interface Network {
     readonly hasMasquerade: boolean;
     /** Whether cluster DNS responds on its Service IP. */
     readonly hasDns: boolean;
-    /** Whether the rules that enforce NetworkPolicies exist. */
+    /** Whether the node has the netfilter rules that enforce NetworkPolicies. */
     readonly hasPolicies: boolean;
 }
 
@@ -120,10 +120,10 @@ export interface MachineReport extends SystemReport {
     readonly delaysShutdown?: boolean;
     /** Present if installed OS updates require a reboot. */
     readonly needsReboot?: true;
-    /** Present if the machine has an ownership file, which marks an existing machine as used by a cluster. */
+    /** Present if the machine has the marker file that records which cluster it belongs to. */
     readonly isClaimed?: true;
     readonly backends: readonly Backend[];
-    /** Whether the machine holds the virtual address now; undefined if it is not configured for one. */
+    /** Whether the machine currently holds the API server's virtual IP; undefined if it is not set up to hold it. */
     readonly hasVirtualAddress: boolean | undefined;
     /** The number of managed files with a recorded checksum; undefined if no checksums are recorded. */
     readonly recordedFiles: number | undefined;
@@ -139,7 +139,7 @@ export function parseReport(text: string, times?: RequestTimes): MachineReport {
         .filter((line) => line !== "")
         .map((line) => line.split("\t").map((field) => (field === "-" ? "" : field)));
     if (lines.at(-1)?.[0] !== "end") {
-        throw new Error("the report is truncated");
+        throw new Error("the health report is truncated");
     }
     const kinds = [
         "service",
@@ -161,7 +161,7 @@ export function parseReport(text: string, times?: RequestTimes): MachineReport {
     ];
     const unexpected = lines.find(([kind = ""]) => !kinds.includes(kind));
     if (unexpected !== undefined) {
-        throw new Error(`the report has an unexpected line "${unexpected.join(" ").slice(0, 80)}"`);
+        throw new Error(`the health report has an unexpected line "${unexpected.join(" ").slice(0, 80)}"`);
     }
     const of = (kind: string): string[][] => lines.filter(([first]) => first === kind).map((fields) => fields.slice(1));
     const etcd = of("etcd").map(([what = "", answer = ""]) => [what, answer] as const);

@@ -18,7 +18,7 @@ export function readReview(file: string, stack: string): Review {
 function parseFile(file: string): Review | undefined {
     const text = readFileSync(file, "utf8");
     try {
-        // Reviews that older versions saved have no checksums.
+        // Reviews saved by older pulumi-kubeadm versions have no checksums.
         const review = { checksums: {}, ...(JSON.parse(text) as Partial<Review>) };
         const { stack, refused, happens, documents, steps } = review;
         const lists = [refused, happens, documents, steps];

@@ -23,7 +23,7 @@ export interface SplitPreview {
     readonly program: ClusterPreview;
     /** Planned operations on resources that the user declared alongside the KubeadmCluster components. */
     readonly otherSteps: readonly Step[];
-    /** The name of the component that contains a resource. */
+    /** Returns the name of the KubeadmCluster that a resource belongs to. */
     readonly componentOf: (urn: string | undefined) => string | undefined;
 }
 
@@ -59,7 +59,7 @@ export function splitByCluster({ steps, diagnostics, plan }: Preview): SplitPrev
     };
 }
 
-/** A cluster's steps without the component's prefix in their names: `prod-worker-1` becomes `worker-1`. */
+/** Strips the KubeadmCluster's name from its resource names: `prod-worker-1` becomes `worker-1`. */
 export function withoutPrefix({ name: component, steps, declared }: ClusterPreview): ClusterSteps {
     if (component === undefined) {
         return { steps, declared };

@@ -9,7 +9,10 @@ import { kindOf } from "./updateOrder";
 
 type Inputs = Readonly<Record<string, unknown>>;
 
-/** The configuration documents of a machine or addon, before and after the update. Unchanged ones may be omitted. */
+/**
+ * The configuration of a machine or addon (such as a KubeletConfiguration or a manifest) before and after the update.
+ * Unchanged entries may be omitted.
+ */
 export interface Description {
     readonly name: string;
     readonly before: Inputs;
@@ -42,9 +45,9 @@ export function descriptions(cluster: ClusterSteps): Description[] {
 }
 
 /**
- * A node's configuration before and after the update. Older releases (state formats 1 and 2) stored all of it in the
- * node's own Pulumi component. If this update moves it to a worker pool's component or a shared one, the old values are
- * read from the node's component.
+ * A node's configuration before and after the update. Older pulumi-kubeadm releases stored the whole configuration in
+ * one Pulumi component per node. When such a stack is migrated to shared components, the old values are read from the
+ * per-node component.
  */
 function describeNode(
     name: string,

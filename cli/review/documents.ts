@@ -56,7 +56,7 @@ function changesOf({ name, before, after }: Description): Change[] {
     }
     const keys = Object.keys({ ...before, ...after }).filter((key) => !notDocuments.includes(key));
     return keys.sort().flatMap((key) => {
-        // A document is unknown in a preview if, for example, it contains the address of a machine being replaced.
+        // Some values are unknown during a preview, such as those that contain the IP of a machine being replaced.
         const isUnknown = after[key] === pulumi.runtime.unknownValue;
         const lines = isUnknown
             ? ["  (the new content is known only during the update)"]
@@ -66,7 +66,7 @@ function changesOf({ name, before, after }: Description): Change[] {
 }
 
 /**
- * The heading for the diff of a component input. kubeadm configuration is shown under its `kind`, so
+ * Turns an input name into a diff heading. Names of kubeadm configurations are capitalized to match their `kind`:
  * clusterConfiguration becomes ClusterConfiguration.
  */
 function titleOf(key: string): string {

@@ -23,7 +23,7 @@ export interface Happening {
     readonly why: string;
     /** The disruption that clients or workloads notice; empty if there is none. */
     readonly noticed: string;
-    /** The data that is lost; absent if there is none. */
+    /** Describes the data that the change destroys; absent if no data is lost. */
     readonly dataLost?: string;
     /** Whether the change is irreversible. */
     readonly isFinal: boolean;
@@ -74,8 +74,8 @@ function resourceHappening({ names, what, isDeletion }: ResourceChange): Happeni
 }
 
 /**
- * Reports the deletion of a whole KubeadmCluster. A component normally logs its own changes, but a deleted one no
- * longer runs, so this reads Pulumi's planned operations.
+ * Reports the deletion of a whole KubeadmCluster. Other changes are read from the messages that the KubeadmCluster
+ * logs, but a deleted one logs nothing, so this function looks at Pulumi's planned operations.
  */
 function clusterDeletion(steps: readonly Step[]): Happening[] {
     const isDeleted = steps.some(({ op, urn }) => op === "delete" && typeOf(urn) === componentType);
@@ -83,7 +83,10 @@ function clusterDeletion(steps: readonly Step[]): Happening[] {
     return isDeleted ? [happeningOf(effect)] : [];
 }
 
-/** Whether a change affects all machines, as a restore does. Minor changes of single machines are then not listed. */
+/**
+ * Whether any change, such as an etcd restore, affects all machines. If so, the review omits minor changes to
+ * individual machines.
+ */
 export function affectsAllMachines(happens: readonly Pick<Happening, "nodes">[]): boolean {
     return happens.some(({ nodes }) => nodes.includes(allMachines));
 }
@@ -132,12 +135,12 @@ function repeatedSteps(cluster: ClusterSteps, announced: readonly Happening[]): 
     return [...bySteps].map(([list, nodes]) => happening(nodes.sort(byNumber), list)).sort(byFirstNode);
 }
 
-/** Reports the etcd snapshots that the first update with `adoption: observe` takes. */
+/** Reports the initial etcd snapshots, which are taken when an existing cluster is adopted (`adoption: observe`). */
 function firstSnapshots(steps: readonly Step[]): Happening[] {
     const nodes = steps
         .filter(({ op }) => op === "create")
         .flatMap(({ urn }) => /^(.+)-first-snapshot$/.exec(nameOf(urn))?.[1] ?? []);
-    return nodes.length === 0 ? [] : [happening(nodes.sort(byNumber), "takes an etcd snapshot without a restart")];
+    return nodes.length === 0 ? [] : [happening(nodes.sort(byNumber), "takes an etcd snapshot; nothing restarts")];
 }
 
 /**

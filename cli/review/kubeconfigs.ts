@@ -13,7 +13,7 @@ export function kubeconfigChanges(steps: readonly Step[]): Happening[] {
             nodes: [wholeCluster],
             what: `kubeconfig ${nameOf(urn).replace(/^kubeconfig-/, "")} ${changeOf(step)}`,
             why: step === undefined ? "" : "kubeconfigs",
-            noticed: isRevoked ? "all copies of it stop working, even if the same name is added again" : "",
+            noticed: isRevoked ? "all copies of this kubeconfig stop working, even if you add it again later" : "",
             isFinal: isRevoked,
         };
     });

@@ -52,7 +52,7 @@ function errorBlocks(lines: readonly string[]): string[] {
     return blocks;
 }
 
-/** Joins the parts that fit, in their order, and appends the number of omitted ones. */
+/** Joins the Markdown sections that fit in `limit` characters, and adds a line saying how many were omitted. */
 function joinWithinLimit(parts: readonly string[], limit: number): string {
     const left = (count: number): string =>
         `${count === 1 ? "1 part is" : `${count} parts are`} too long for a comment; run \`npm run review\`.`;

@@ -1,8 +1,8 @@
 import { nameOf, type Preview, type Step, typeOf, typesOf } from "./preview";
 
 /**
- * The component type of control planes and worker pools. Older releases (state formats 1 and 2) also used it for each
- * worker.
+ * The Pulumi component type of control planes and worker pools. Older pulumi-kubeadm releases also used it for
+ * individual workers.
  */
 export const nodeType = "kubeadm:index:Node";
 
@@ -12,23 +12,23 @@ export interface ClusterSteps extends Pick<Preview, "steps"> {
     readonly declared?: readonly string[];
 }
 
-/** Whether a resource is the component of a worker pool. Node names end in a number, so they never match. */
+/** Whether a resource is a worker pool's Pulumi component. Node names end in a number, never in "-pool". */
 export function isPool(urn: string): boolean {
     return typeOf(urn) === nodeType && urn.endsWith("-pool");
 }
 
-/** Whether a resource is a Command of a node or a worker pool. */
+/** Whether a resource is a script (a Pulumi Command) that belongs to a node or a worker pool. */
 export function isNodeCommand(urn: string): boolean {
     return typesOf(urn).at(-2) === nodeType && typeOf(urn).startsWith("command:");
 }
 
-/** Splits the name of a node's Command, such as `gpu-1-join`. Undefined for any other resource. */
+/** Splits a resource name like `gpu-1-join` into node and script. Undefined if the resource is not a node's script. */
 export function nodeCommand(urn: string): { readonly node: string; readonly script: string } | undefined {
     const [, node, script = ""] = /^(.+-\d+)-([a-z-]+)$/.exec(nameOf(urn)) ?? [];
     return node !== undefined && script !== "rollout" && isNodeCommand(urn) ? { node, script } : undefined;
 }
 
-/** The nodes on which Pulumi plans the operation `op` for one of these scripts. */
+/** The nodes for which Pulumi plans the operation `op` (such as "create") on any of `scripts` (such as "join"). */
 export function nodesWith(steps: readonly Step[], op: string, scripts: readonly string[]): string[] {
     const commands = steps.filter((step) => step.op === op).flatMap(({ urn }) => nodeCommand(urn) ?? []);
     return [...new Set(commands.filter(({ script }) => scripts.includes(script)).map(({ node }) => node))];

@@ -3,9 +3,9 @@ import * as pulumi from "@pulumi/pulumi";
 import { nameOf, type Plan } from "./preview";
 
 /**
- * A checksum of each resource's change, by resource name. It detects changed scripts and secrets, which the preview
- * does not show. Cluster secrets are hashed together with private keys, so they cannot be brute-forced from a checksum.
- * User-defined resources (`otherUrns`) lack that protection, so their secrets are not hashed.
+ * Hashes each resource's planned change, by resource name, to detect changed scripts and secrets that the preview does
+ * not show. A cluster's secrets cannot be brute-forced from a hash, because the hashed data also includes private keys.
+ * That is not true of user-defined resources (`otherUrns`), so their secrets are left out.
  */
 export function checksums(
     { resourcePlans = {} }: Plan,

@@ -43,13 +43,13 @@ export interface Step {
 }
 
 interface State {
-    /** False for a component. */
+    /** True for a resource that a provider manages; false for a Pulumi ComponentResource. */
     readonly custom?: boolean;
     readonly inputs?: Readonly<Record<string, unknown>>;
     readonly parent?: string;
 }
 
-/** Parses the preview and the plan that follows it in Pulumi's output. Other lines may precede them. */
+/** Parses the two JSON documents that Pulumi prints: first the preview, then the plan. Ignores other lines. */
 export function readPreview(text: string): Preview {
     const [preview, plan] = text.match(/^\{\}$|^\{$.*?^\}$/gms) ?? [];
     if (preview === undefined) {
@@ -84,7 +84,7 @@ export function nameOf(urn: string): string {
 /** Types of the components that represent a machine or a worker pool. */
 export const machineTypes = /^kubeadm:index:(Node|EtcdMember|LoadBalancer)$/;
 
-/** The name of the machine that a component represents. For a load balancer, the cluster-name prefix is removed. */
+/** The machine name in a Pulumi component's URN. `prod-load-balancer-1` is shortened to `load-balancer-1`. */
 export function machineOf(urn: string): string {
     const [balancer = "load-balancer"] = /load-balancer(-\d+)?$/.exec(nameOf(urn)) ?? [];
     return typeOf(urn) === "kubeadm:index:LoadBalancer" ? balancer : nameOf(urn);

@@ -21,7 +21,7 @@ export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly E
         ...deleted.filter((urn) => platformMachineTypes.test(typeOf(urn))).map(platformMachineOf),
     ];
     const names = new Set([
-        // Migrating an older stack (state format 1 or 2) deletes the workers' components, but not the workers.
+        // Migrating a stack from an older release deletes each worker's Pulumi component, but the worker stays.
         ...components.filter((name) => !declared.includes(name)),
         ...nodesWith(cluster.steps, "delete", ["admit"]),
         ...deleted.filter(isMachineResource).map(platformMachineOf),

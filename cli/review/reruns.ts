@@ -14,7 +14,7 @@ const scriptDescriptions: Readonly<Record<string, string>> = {
     haproxy: "HAProxy reloads, connections stay open",
     membership: "its labels and taints are set",
     prepare: "its operating system is checked, and reconfigured where needed",
-    rollout: "an unfinished rollout resumes, and reconciles the node if needed",
+    rollout: "an interrupted rolling update resumes and reconfigures the node if needed",
     sysctls: "its kernel parameters are reapplied without a restart",
     "sysctls-globs": "its kernel parameters are reapplied without a restart",
     settle: "its configuration is reconciled, and services restart if needed",
@@ -45,7 +45,7 @@ function machineReruns(steps: readonly Step[]): Rerun[] {
 
 function workerReruns(cluster: ClusterSteps): Rerun[] {
     const staying = stayingNodes(cluster);
-    // Sorted, because Pulumi plans a worker's Commands in parallel and a saved review is compared as text.
+    // Pulumi lists these resources in varying order. Sort them, because a saved review is compared as text.
     const steps = cluster.steps
         .filter((step) => isPool(parentOf(step)) && isNodeCommand(step.urn))
         .sort((one, other) => byNumber(one.urn, other.urn));

@@ -1,7 +1,7 @@
 import { byNumber } from "./names";
 import { nameOf, type Step, typeOf } from "./preview";
 
-/** Resources that undergo the same operation, each as `Type name`. */
+/** A group of resources with the same planned operation. Each entry of `names` has the form "<type> <name>". */
 export interface ResourceChange {
     readonly names: readonly string[];
     readonly what: string;
@@ -15,14 +15,14 @@ const descriptions: Readonly<Record<string, string>> = {
     delete: "is deleted",
 };
 
-/** Changes of the AWS resources that platform `aws` manages. */
+/** Planned changes to the cluster's AWS resources. */
 export function awsChanges(steps: readonly Step[]): ResourceChange[] {
     return byOperation(steps.filter(({ op, urn }) => op in descriptions && typeOf(urn).startsWith("aws:")));
 }
 
 /**
- * Changes of the user's own resources. Components and default providers are omitted, since they change nothing
- * themselves.
+ * Planned changes to user-defined resources. Omits Pulumi components and default providers, since they are not
+ * infrastructure.
  */
 export function otherChanges(steps: readonly Step[]): ResourceChange[] {
     const replaced = new Set(steps.filter(({ op }) => op === "replace").map(({ urn }) => urn));

@@ -71,7 +71,7 @@ function matching({ components, program }: SplitPreview, cluster: string | undef
               [...components, program].find(({ clusterName }) => clusterName === cluster));
 }
 
-/** The name of the component that `cluster` selects. Throws if the stack has no such cluster. */
+/** The name of the KubeadmCluster that `--cluster` selects. Throws if the stack has no such cluster. */
 function selected(stack: string, split: SplitPreview, cluster: string | undefined): string | undefined {
     const found = matching(split, cluster);
     if (cluster !== undefined && found === undefined) {

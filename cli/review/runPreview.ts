@@ -18,7 +18,7 @@ export async function previewStack(stack: Stack, flags: readonly string[] = []):
     // The preview's JSON omits policy violations, so they are read from --event-log, which needs PULUMI_DEBUG_COMMANDS.
     const events = hasPolicies(stack) ? ["--event-log", "/dev/stdout", "--color", "never"] : [];
     const env = { ...reviewEnvironment, ...(events.length === 0 ? {} : { PULUMI_DEBUG_COMMANDS: "true" }) };
-    // The plan has secrets in plain text, so it goes to the pipe and never to a file.
+    // The plan contains plaintext secrets, so it is read from Pulumi's stdout and never written to disk.
     const preview = ["preview", ...flags, "--json", ...events, "--show-secrets", "--save-plan", "/dev/stdout"];
     const args = pulumiArguments(stack, [...preview, ...(await policyFlags(stack, flags))]);
     // `| cat` gives Pulumi a real pipe: Node's pipes are sockets, which Linux cannot open as /dev/stdout. This hides

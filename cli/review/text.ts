@@ -59,7 +59,7 @@ export function consequences({ noticed, dataLost }: Happening): string[] {
     return [...(noticed === "" ? [] : [noticed]), ...(dataLost === undefined ? [] : [`data lost: ${dataLost}`])];
 }
 
-/** The heading of a diff: the document's name and the machines that have it. */
+/** The heading of a diff, such as "KubeletConfiguration of worker-1". */
 export function title({ cluster, document, nodes }: DocumentChange): string {
     return inCluster(cluster, `${document} of ${namesInShort(nodes)}`);
 }

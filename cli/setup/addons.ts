@@ -23,7 +23,7 @@ interface Needs {
     readonly images: readonly string[];
 }
 
-/** Chooses the script that downloads or builds the addons configured in the stack file, but does not run it. */
+/** Returns the script invocation that would download or build the stack's addons. */
 export function addonSetup({ mode }: Source, summary: StackSummary): AddonSetup {
     const { architecture } = downloadTarget();
     if (mode === "offline") {
@@ -76,7 +76,7 @@ function offlineSetup({ files, images }: Needs): AddonSetup {
     const missing = needs.flatMap(({ title, build, isPresent }) => (build === undefined && !isPresent ? [title] : []));
     const problem =
         `the local mirror lacks ${missing.join(", ")}, which cannot be built; run once with --online, ` +
-        `or set "file" instead of "url" for each chart or manifest, and save each image as ${mirror}/images/IMAGE.tar`;
+        `or set "file" instead of "url" for each chart or manifest and save each image as ${mirror}/images/IMAGE.tar`;
     return {
         calls: args.length === 0 ? [] : [{ path: "offline/build-addon.sh", args }],
         problems: missing.length === 0 ? [] : [problem],

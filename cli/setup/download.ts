@@ -15,7 +15,7 @@ const curlFlags = [
     ...["--speed-limit", "1000", "--speed-time", "20"],
 ];
 
-/** The URL of an official file, given as HOST/PATH. It points at the mirror in BASE_URL if set, else at HOST itself. */
+/** Turns HOST/PATH into a download URL: $BASE_URL/HOST/PATH if a mirror is set, otherwise https://HOST/PATH. */
 export function urlOf(path: string): string {
     return `${variable("BASE_URL") ?? "https:/"}/${path}`;
 }

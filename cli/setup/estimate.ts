@@ -16,7 +16,7 @@ export interface Estimate {
     readonly minutesLeft: number;
 }
 
-/** The estimate to show next. Its percentage never falls, and never reaches 100. */
+/** Updates the displayed progress estimate. The percentage never decreases and stays below 100. */
 export function nextEstimate(shown: Estimate, tasks: readonly TaskProgress[], elapsedSeconds: number): Estimate {
     const total = costOf(tasks.map(({ task }) => task)).seconds;
     const finished = tasks.reduce((sum, task) => sum + finishedSeconds(task), 0);

@@ -7,7 +7,7 @@ import { chooseSource } from "./source";
 import { useToolchain } from "./toolchain";
 
 export interface OpenOptions {
-    /** Creates the stack in the user's backend if it is missing there. */
+    /** Whether to create the stack if it does not exist in the user's Pulumi backend. */
     readonly creates?: boolean;
     /**
      * Skips the check for a lost Pulumi state, which fails if a stack has a kubeconfig or encrypted config values but

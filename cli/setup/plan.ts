@@ -23,7 +23,7 @@ export async function planWork(source: Source, summary: StackSummary): Promise<P
     };
 }
 
-/** Prints the download size, disk space and time that the plan needs, if it has any work. */
+/** Prints the estimated download size, disk usage and duration, unless there is nothing to download or build. */
 export function announcePlan({ work }: Plan): void {
     if (work.length === 0) {
         return;

@@ -11,8 +11,8 @@ import { downloadTarget, isLinux, needsLocalMachines, requireLocalSupport } from
 const machineImage = { path: "scripts/machine-image.sh" };
 
 /**
- * Installs what the stack's platform needs on this computer: OpenSSH, and for platform `local` Docker and the machine
- * image.
+ * Installs OpenSSH on this computer if it is missing. For platform `local`, also sets up Docker and builds the Docker
+ * image that the machines run.
  */
 export async function preparePlatform(source: Source, summary: StackSummary): Promise<void> {
     if (!isOnPath("ssh-agent")) {
@@ -31,7 +31,7 @@ export async function preparePlatform(source: Source, summary: StackSummary): Pr
     }
 }
 
-/** Prepares for creating machines: adds `versions` and `addons` to the local mirror and builds the Docker image. */
+/** Adds the given Kubernetes versions and addons to the local mirror, then builds the machines' Docker image. */
 export async function prepareMachines(
     source: Source,
     versions: readonly string[],
@@ -41,7 +41,7 @@ export async function prepareMachines(
     for (const call of [...versions.map((version) => fillMirror(source, version)), ...addons]) {
         await runScript(call);
     }
-    // Destroying another stack may have stopped Docker in the meantime.
+    // Check Docker again: if another stack was destroyed in the meantime, the daemon may have been stopped.
     await ensureDocker();
     await runScript(machineImage);
 }

@@ -1,6 +1,6 @@
 /*
- * Shows the progress of setup tasks on stderr: on a terminal as one line that is redrawn, elsewhere as one line a
- * minute. Each task reports to its own file in the folder $PROGRESS, so that scripts can report too
+ * Shows the progress of setup tasks on stderr. On a terminal, one line is redrawn; otherwise a new line is printed
+ * every minute. Each task reports to its own file in the folder $PROGRESS, so that scripts can report too
  * (scripts/progress.sh).
  */
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";

@@ -11,7 +11,7 @@ export interface ScriptCall {
     readonly env?: Readonly<Record<string, string>>;
 }
 
-/** The tasks that a script would do, or the reason why it cannot run. */
+/** The downloads and builds that a setup script would run, or the reason why the script cannot run. */
 export interface ScriptPlan {
     readonly work: readonly string[];
     readonly problems: readonly string[];
@@ -33,6 +33,6 @@ export async function planScript({ path, args = [], env = {} }: ScriptCall): Pro
     if (exitCode !== 0) {
         return { work: [], problems: [stderr.trim().replaceAll("\n", " ") || `${path} exited with code ${exitCode}`] };
     }
-    // Each output line names a pending task. A script without pending tasks prints the path of its result instead.
+    // The script prints one line per pending task. If there are none, it prints the path of its cached output.
     return { work: stdout.split("\n").filter((line) => line !== "" && !line.startsWith("/")), problems: [] };
 }

@@ -7,10 +7,10 @@ import { say } from "./progress";
 import { pulumiChecksums } from "./pulumiCli";
 import { isLinux, needsLocalMachines, requireLinux } from "./system";
 
-/** Online, official releases are downloaded. Offline, the software is built from package registries. */
+/** "online" downloads official releases. "offline" builds them from source code fetched from package registries. */
 export type SourceMode = "online" | "offline";
 
-/** Where this computer gets its software, and why. */
+/** Whether Pulumi and Kubernetes are downloaded or built from source, and why. */
 export interface Source {
     readonly mode: SourceMode;
     readonly reason: string;
@@ -36,7 +36,7 @@ export async function chooseSource(summary: StackSummary, asked?: SourceMode): P
     return source;
 }
 
-/** Prints whether this computer downloads or builds its software, and why. */
+/** Prints whether Pulumi and Kubernetes are downloaded or built from source, and why. */
 export function announceSource({ mode, reason }: Source, summary: StackSummary): void {
     const software = needsLocalMachines(summary) ? "Pulumi and Kubernetes are" : "Pulumi is";
     const origin = mode === "online" ? `official ${software} downloaded` : `${software} built from package registries`;

@@ -1,7 +1,7 @@
 import type { Architecture } from "../../base/software";
 import type { StackSummary } from "../stack/summary";
 
-/** Whether this computer runs Linux, which local machines and offline builds require. */
+/** Whether this computer runs Linux. Platform `local` and `--offline` work only on Linux. */
 export function isLinux(): boolean {
     return process.platform === "linux";
 }

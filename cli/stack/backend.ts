@@ -21,8 +21,8 @@ export function lastArchive({ folder, name }: Stack): string {
 }
 
 /**
- * The URL of the Pulumi backend that the user has selected; undefined if there is none. If the URL is not known,
- * returns a description for error messages.
+ * The Pulumi backend that the user has selected, or undefined if there is none. The result is the backend's URL if
+ * known, and otherwise a phrase for error messages, such as "the project's backend".
  */
 export function userBackend(stack: Stack): string | undefined {
     const url = variable("PULUMI_BACKEND_URL");
@@ -67,7 +67,7 @@ export function backendProblem(stack: Stack): string | undefined {
     const organization = qualifiedName.slice(0, -name.length);
     return ["", "organization/", `organization/${projectName}/`].includes(organization)
         ? undefined
-        : `the organization of ${qualifiedName} is in Pulumi Cloud, and you are not logged in; run pulumi login, or remove ${organization} from the stack name`;
+        : `${qualifiedName} names a Pulumi Cloud organization, but you are not logged in; run pulumi login, or remove ${organization} from the stack name`;
 }
 
 /** Whether the user has set a Pulumi passphrase. As in Pulumi, an empty PULUMI_CONFIG_PASSPHRASE counts as set. */

@@ -7,7 +7,7 @@ import type { Role } from "../../components/machine/machine";
 export interface Login {
     /** `user@host` or `ssh://user@host:port`. */
     readonly destination: string;
-    /** Undefined if the SSH agent has the key. */
+    /** The name of the private key file; undefined if the SSH agent holds the key. */
     readonly keyFile: "login-key" | "admin-key" | undefined;
 }
 
@@ -25,7 +25,7 @@ export interface ClusterMachine extends Login {
 export type Facts = Pick<ClusterFacts, "clusterName" | "controlPlaneEndpoint"> &
     Partial<Omit<ClusterFacts, "settings">> & { readonly settings?: Partial<ClusterFacts["settings"]> };
 
-/** How the commands connect to a cluster. Contains secrets. */
+/** What the CLI needs to connect to a cluster. Contains secrets. */
 export interface Connections {
     readonly kubeconfig: string;
     readonly machines: readonly ClusterMachine[];

@@ -46,7 +46,7 @@ function temporaryFolder(): string {
     return folder;
 }
 
-/** Removes a folder when this process exits, also if a signal ends it. */
+/** Removes a folder when this process exits, even if the exit is caused by a signal. */
 export function removeAtExit(folder: string): void {
     onExit(() => {
         rmSync(folder, { recursive: true, force: true });

@@ -11,11 +11,11 @@ export interface CommandDefinition {
     readonly examples: readonly (readonly [args: string, purpose: string])[];
     /** What each exit code means. */
     readonly exitCodes: Readonly<Record<number, string>>;
-    /** The exit code of a usage error, and of an error that `run` throws. */
+    /** The exit code to use if the arguments are invalid or `run` throws. */
     readonly errorCode: number;
     /** Whether the command works on one cluster of the stack, and so has `--cluster`. */
     readonly selectsCluster?: true;
-    /** Left out of the list of commands. */
+    /** Hides the command from the command list of `--help`. */
     readonly isHidden?: true;
     /** Declares the command's own options and arguments. */
     configure(command: Command): void;

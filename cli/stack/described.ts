@@ -4,9 +4,9 @@ import type { Cluster, ClusterMachine } from "./cluster";
 import type { Inventory } from "./inventory";
 import { loginArguments, type SshTarget } from "./ssh";
 
-/** A machine as the stack declares it. */
+/** The desired state of a machine, according to the stack outputs. */
 export interface DescribedMachine extends SshTarget {
-    /** For a node, its name in Kubernetes and etcd. */
+    /** The machine's name. For a node, this is the name that Kubernetes and etcd use. */
     readonly name: string;
     /** The machine's name in the configuration, if it differs from `name`. */
     readonly machineName?: string;
@@ -36,7 +36,7 @@ export interface Described {
     readonly unfinishedRotation?: Rotation;
     /** The version of external etcd. */
     readonly etcdVersion?: string;
-    /** Absent if only the stack outputs were read. Objects, labels and taints are then not checked. */
+    /** The objects, labels and taints to check in the cluster. Absent if only the stack outputs were read. */
     readonly inventory?: Inventory;
 }
 

@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "n
 import { homedir } from "node:os";
 import { join } from "node:path";
 
-/** An environment variable. An empty one counts as unset. */
+/** Reads an environment variable. Returns undefined if it is unset or empty. */
 export function variable(name: string): string | undefined {
     const value = process.env[name];
     return value === "" ? undefined : value;
@@ -32,7 +32,7 @@ export function makePrivateFolder(folder: string): void {
     chmodSync(folder, 0o700);
 }
 
-/** Replaces a file atomically, since another command may read or write it. Only this user can read it by default. */
+/** Replaces a file atomically, since another process may be using it. By default, only its owner can read it. */
 export function replaceFile(file: string, content: string, mode = 0o600): void {
     const temporary = `${file}.${process.pid}`;
     writeFileSync(temporary, content, { mode, flush: true });

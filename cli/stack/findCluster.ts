@@ -76,8 +76,8 @@ function resourcesInExport(text: string): ExportedResource[] {
 function clustersIn(resources: readonly ExportedResource[]): Candidate[] {
     const components = resources.filter(({ type }) => type === componentType);
     if (components.length === 0) {
-        // The stack has no KubeadmCluster component, so look for a cluster in the stack outputs, which is where a
-        // renamed fork of this project exports its cluster.
+        // The stack has no KubeadmCluster component. It may belong to a renamed fork of this project, so look for the
+        // cluster in the stack outputs.
         const outputs = resources.find(({ type }) => type === stackType)?.outputs;
         return outputs?.facts && outputs.sshCommands ? [{ component: undefined, outputs }] : [];
     }

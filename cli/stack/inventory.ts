@@ -43,7 +43,8 @@ export function inventoryOf(cluster: Cluster, resources: readonly ExportedResour
             taints: [...(shared.taints ?? []), ...(own.taints ?? [])],
         };
     };
-    // Unlike the stack output `facts`, this resource is up to date even after an update that skipped some Commands.
+    // Read the state's revision from the Stash resource. The stack output `facts` also has it, but may be stale after
+    // an update that skipped some resources.
     const revision = byName("pulumi:index:Stash").get(`${facts.clusterName}-state-revision`)?.inputs?.["input"];
     const hasNodeDns = nodes.length > 1 || (facts.autoscalingPools ?? []).length > 0;
     const firstControlPlane = nodes.find(({ role }) => role === "control-plane")?.name ?? "";
@@ -68,8 +69,8 @@ export function inventoryOf(cluster: Cluster, resources: readonly ExportedResour
 }
 
 /**
- * The objects of a chart or manifest, as listed by the Command that installed it. Jobs and Pods are excluded, since
- * they may finish and be deleted.
+ * Parses the Kubernetes objects of a chart or manifest from the stdout of the Pulumi resource that installed it. Jobs
+ * and Pods are excluded, since they may finish and be deleted.
  */
 function releaseObjects(step: string, outputs: object | undefined, isBuiltIn: boolean): OwnedObject[] {
     const { stdout } = (outputs ?? {}) as { stdout?: unknown };

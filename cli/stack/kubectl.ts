@@ -48,8 +48,8 @@ export async function withKubectl<T>(
 }
 
 /**
- * The cached kubectl of this version, else the newest cached one, else the one on PATH. The cache has only Linux
- * binaries.
+ * Finds a kubectl binary. Tries the requested version in the cache, then the newest cached version, then PATH. The
+ * cache has only Linux binaries.
  */
 export function findKubectl(version: string, system: NodeJS.Platform = process.platform): string {
     const releases = join(cacheFolder(), "mirror", "dl.k8s.io", "release");

@@ -10,9 +10,9 @@ export interface Manifest {
     readonly spec?: { readonly replicas?: number };
 }
 
-/** A Kubernetes object that one of the cluster's Pulumi Commands (`step`) applies. */
+/** A Kubernetes object that this program manages. `step` names the Pulumi resource that applies it. */
 export interface OwnedObject {
-    /** Such as "DaemonSet kube-system/kube-proxy". */
+    /** The display name, such as "DaemonSet kube-system/kube-proxy". */
     readonly title: string;
     readonly path: string;
     readonly step: string;

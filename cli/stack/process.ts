@@ -11,7 +11,7 @@ export interface Captured {
 
 export interface CaptureOptions {
     readonly input?: string;
-    /** Added to this process's environment. */
+    /** Environment variables for the child process, in addition to those that it inherits. */
     readonly env?: Readonly<Record<string, string>>;
     /** Shows the child's stderr to the user instead of capturing it. */
     readonly showsErrors?: boolean;

@@ -28,7 +28,7 @@ function changesMachines([command = "", ...flags]: readonly string[]): boolean {
     return ["up", "update", "destroy", "down", "dn"].includes(command) && !flags.includes("--preview-only");
 }
 
-/** The arguments of `pulumi` for a command on the stack. */
+/** Builds the full argument list for running a `pulumi` subcommand on this stack. */
 export function pulumiArguments(stack: Stack, args: readonly string[]): string[] {
     // --skip-plugin-pre-install delays each plugin's download until its first use. Otherwise every stack would download
     // the large AWS plugin, because the AWS SDK is in node_modules.
@@ -70,12 +70,13 @@ export async function pulumiOutput(stack: Stack, args: readonly string[], input?
 
 /** Sets the environment variables that Pulumi needs to run this project. */
 export function setProgramEnvironment(stack?: Pick<Stack, "file">): void {
-    // Nodes wait for each other, so their scripts must run concurrently. Pulumi's default, 4 per CPU, can be too low.
+    // Nodes wait for each other, so their scripts must run concurrently. Pulumi's default of 4 parallel operations per
+    // CPU can be too low.
     process.env["PULUMI_PARALLEL"] ||= "64";
     // Hide the user's SSH agent, or its keys would be offered to the machines along with the stack's own key.
     if (stack === undefined || configuredLogin(stack) === "key") {
         hideAgent();
     }
-    // The program connects to the engine on loopback, which a proxy cannot reach.
+    // Bypass any HTTP proxy for the gRPC connection to the Pulumi engine, which listens on localhost.
     process.env["no_grpc_proxy"] = "127.0.0.1,localhost";
 }

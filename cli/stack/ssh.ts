@@ -28,7 +28,7 @@ export interface Job {
 }
 
 export interface SshResult {
-    /** Null if ssh was killed by a signal. */
+    /** The exit code of ssh; null if it was killed by a signal. */
     readonly code: number | null;
     readonly stdout: string;
     readonly stderr: string;
@@ -102,7 +102,7 @@ export async function runAsRoot(machine: SshTarget, job: Job): Promise<SshResult
 export async function outputOf(machine: SshTarget & { readonly name: string }, job: Job): Promise<string> {
     const { code, stdout, stderr } = await runAsRoot(machine, job);
     if (code !== 0) {
-        // The scripts' error messages assume that `pulumi up` ran them. Reword the messages for this command.
+        // The remote scripts word their errors for `pulumi up`. Reword them to refer to the current CLI command.
         const message = stderr
             .replace(/^ +next up: .*\n/m, "")
             .replaceAll("`pulumi up`", "this command")

@@ -10,11 +10,11 @@ import { capture } from "./process";
 export interface Stack {
     /** The stack's name without its organization, as used in file names. */
     readonly name: string;
-    /** As given to Pulumi: `STACK` or `ORGANIZATION/STACK`. */
+    /** The stack name that is passed to Pulumi: `STACK` or `ORGANIZATION/STACK`. */
     readonly qualifiedName: string;
     /** The folder of Pulumi.yaml. */
     readonly project: string;
-    /** Pulumi.STACK.yaml. */
+    /** The path of Pulumi.STACK.yaml. */
     readonly file: string;
     /** `.state/STACK`: backups, credentials and, if no backend is selected, the Pulumi state and its passphrase. */
     readonly folder: string;

@@ -6,7 +6,7 @@ export interface Resource {
     readonly outputs?: { readonly facts?: { readonly clusterName?: string; readonly kubernetesVersion?: string } };
 }
 
-/** The parts of a stack's state that commands read. None of them is encrypted. */
+/** The parts of a stack's Pulumi state that the CLI reads. None of these fields is encrypted. */
 export interface State {
     readonly resources: readonly Resource[];
     readonly secretsProvider: string;

@@ -30,7 +30,7 @@ export function ciliumRelease(config: ClusterConfig, endpoint: string): ChartRel
     };
 }
 
-/** Cilium. A preview shows the chart's version and values. */
+/** Installs Cilium's Helm chart. `pulumi preview` shows the chart's version and values. */
 export class Cilium extends ReleaseAddon {
     constructor(
         private readonly name: string,

@@ -33,7 +33,7 @@ export function ciliumValues(config: ClusterConfig, endpoint: string): Record<st
         policyEnforcementMode: config.networkPolicies === "none" ? "never" : "default",
         hubble: {
             peerService: { clusterDomain: config.dnsDomain },
-            // By default Helm issues Hubble's certificates once, for a year.
+            // Renew Hubble's certificates with a CronJob. By default they expire after a year and are not renewed.
             ...(config.hubbleRenewal === false ? {} : { tls: { auto: { method: "cronJob" } } }),
         },
         // Restart Cilium's pods when their configuration changes. By default they keep running with the old settings.

@@ -12,7 +12,7 @@ import { Script } from "../machine/script";
 const script = new Script("components/addons/metrics-server.sh", "kubectl.sh", "pods.sh", "edits.sh", "addon.sh");
 
 export interface MetricsServerArgs extends Omit<AddonArgs, "manifest">, MetricsServerManifestArgs {
-    /** The resources to depend on in order to wait until every node has joined and is Ready. */
+    /** Pulumi resources that complete once every node has joined and is Ready. */
     readonly members: readonly pulumi.Resource[];
 }
 

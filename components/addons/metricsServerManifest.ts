@@ -16,7 +16,7 @@ const port = 10250;
 export const metricsService = `${namespace}/${name}`;
 
 export interface MetricsServerManifestArgs {
-    /** Whether the pods must start on nodes that no cloud controller manager has initialized. @default false */
+    /** Whether the pods must start before a cloud controller manager has initialized the nodes. @default false */
     readonly hasExternalCloudProvider?: boolean;
     /** Whether the cluster's CA has signed the serving certificate of every kubelet. */
     readonly verifiesKubelets: boolean;

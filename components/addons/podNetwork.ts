@@ -16,13 +16,13 @@ export interface PodNetwork {
     /** The resources that must exist before nodes join. */
     readonly beforeNodes: readonly pulumi.Resource[];
     /**
-     * Creates the parts of the pod network that nodes can join without. In an existing cluster, these parts are applied
+     * Creates the pod network resources that are not needed for nodes to join. In an existing cluster, they are applied
      * after all nodes (`members`) are updated. Returns all manifests of the pod network.
      */
     afterNodes(members: readonly pulumi.Resource[]): Addon[];
 }
 
-/** Declares the pod network's steps that run before nodes join. */
+/** Declares the pod network resources that must exist before nodes join. Call `afterNodes` to declare the rest. */
 export function podNetwork(args: PodNetworkArgs, parent: pulumi.Resource): PodNetwork {
     switch (args.config.cni) {
         case "flannel":

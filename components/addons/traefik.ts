@@ -115,7 +115,7 @@ const service = {
 };
 
 function deployment(args: TraefikArgs): KubernetesObject {
-    // One pod of each revision per node, so that a rollout can start the new pod beside the old one.
+    // Keep only pods of the same revision on separate nodes, so that a rollout can start a new pod beside an old one.
     const apart = {
         topologyKey: "kubernetes.io/hostname",
         labelSelector: { matchLabels: labels },

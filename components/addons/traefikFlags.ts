@@ -6,9 +6,9 @@ export interface TraefikFlagArgs {
     readonly address: string | undefined;
     readonly proxies: readonly string[];
     readonly hasGatewayApi: boolean;
-    /** How long a terminating pod accepts connections, while its health check already fails. */
+    /** How long a terminating pod keeps accepting connections after its health check starts to fail. */
     readonly drainSeconds: number;
-    /** The user's flags, which override the others. */
+    /** The user's Traefik flags, which override the generated flags. */
     readonly flags: Readonly<Record<string, string>>;
 }
 

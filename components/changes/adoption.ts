@@ -23,9 +23,9 @@ export function adoptionFacts(
 }
 
 /**
- * Reasons to refuse the value of `adoption`. `hasClaims` is true if the Pulumi state has a resource that reserves a
- * machine for this cluster, even from an interrupted update. `adoption: observe` would delete that resource, which
- * resets the machine.
+ * Validates the config key `adoption`. `hasClaims` is true if any update, even an interrupted one, has created a Pulumi
+ * resource that reserves a machine for this cluster. `adoption: observe` is then refused, because it would delete that
+ * resource and thereby reset the machine.
  */
 export function adoptionProblems(
     wanted: ClusterConfig["adoption"],
@@ -44,7 +44,7 @@ export function adoptionProblems(
     }
     if (before === undefined) {
         return wanted === "manage"
-            ? ["adoption: the cluster is not in this stack; select the right stack, or use adoption: observe first"]
+            ? ["adoption: this stack has no cluster yet; select the right stack, or use adoption: observe first"]
             : [];
     }
     if (before.adoption !== "observe") {
@@ -54,7 +54,7 @@ export function adoptionProblems(
         return ["adoption: this config key is missing, but the adoption is unfinished; set it to observe or manage"];
     }
     const changes = [
-        // Allow replacements once the switch to `adoption: manage` has begun, since a machine may fail during it.
+        // Once the switch to `adoption: manage` has begun, allow replacing nodes, since a machine may fail midway.
         ...machineChanges(before, after, isInitialized ? replacedNodes(before, after) : []),
         ...(keyVersionOf(before) === keyVersionOf(after) ? [] : ["a new encryptionKeyVersion"]),
         ...(after.rotation === undefined ? [] : ["a rotation"]),

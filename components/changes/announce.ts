@@ -3,8 +3,8 @@ import { type Effect, effectLine } from "../../config/effects";
 import { type Announcement, encodeAnnouncement, isReview } from "./announcement";
 
 /**
- * The KubeadmCluster that a message is about, so that Pulumi prints its name. Undefined if the program does not use
- * that component.
+ * The KubeadmCluster resource to attach a log message to; Pulumi prints the resource's name beside the message.
+ * Undefined if the program has no KubeadmCluster.
  */
 type Component = pulumi.Resource | undefined;
 

@@ -9,8 +9,8 @@ export interface Announcement {
 }
 
 /**
- * The environment variable that `npm run review` sets for its preview, so that announcements are logged as JSON instead
- * of text.
+ * The environment variable that `npm run review` sets for its preview. It makes the Pulumi program log each
+ * `Announcement` as JSON instead of text.
  */
 export const reviewEnvironment = { PULUMI_KUBEADM_REVIEW: "1" } as const;
 

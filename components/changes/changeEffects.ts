@@ -175,7 +175,7 @@ function etcdAddressEffects(before: ClusterFacts, after: ClusterFacts): ChangeEf
     return members.length === 0 ? [] : [{ key: `hosts ${members.join(", ")}`, ...restarts.apiServer }];
 }
 
-/** The effects on the machines that are not nodes: load balancers, admin machine and bastion. */
+/** The effects on machines that are not nodes: load balancers, the bastion, and the machine that runs kubectl. */
 function auxiliaryEffects(before: ClusterFacts, after: ClusterFacts, { balancerKeys = [] }: PlatformChanges): Effect[] {
     const replaced = [loadBalancer, secondLoadBalancer].flatMap((name) =>
         auxiliaryReplacements(before, after, name).map(([key, effect]) => ({ name, key, effect })),
@@ -290,7 +290,8 @@ function poolEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
             "kubeletExtraArgs",
         ),
     ];
-    // A pool gets one instance refresh, even if both its kubelet and its containerd settings change.
+    // Remove duplicates: an autoscaling pool gets only one instance refresh, even if both its kubelet and its
+    // containerd settings change.
     return effects.filter((effect, index) => index === effects.findIndex((other) => isDeepStrictEqual(other, effect)));
 }
 

@@ -36,13 +36,16 @@ const fixedKeys = namesWith(clusterKeys, "fixed");
 
 /** What the stack remembers about the machines that were replaced through the `replace` list. */
 export interface Replacements extends Pick<PlatformFacts, "machines" | "sizes"> {
-    /** The value of the config key `replace` when these outputs were saved. */
+    /** The value of the config key `replace` in the last completed `pulumi up`. */
     readonly replace: readonly string[];
-    /** How often each machine was replaced through the `replace` list, by name. A missing name means never. */
+    /** How many times each machine was replaced through the `replace` list. Omits machines with a count of 0. */
     readonly generations: Readonly<Record<string, number>>;
 }
 
-/** The stack output `facts`, which describes the deployed cluster. The next `pulumi up` compares its config with it. */
+/**
+ * The stack output `facts`, which describes the deployed cluster. The next `pulumi up` reads this output to find out
+ * what has changed in the configuration.
+ */
 export interface ClusterFacts
     extends
         Replacements,
@@ -60,7 +63,7 @@ export interface ClusterFacts
     readonly keys?: Fingerprints;
     /** The latest key rotation; absent if none was ever started. */
     readonly rotation?: CountedRotation;
-    /** Absent if this stack created the cluster. */
+    /** The adoption mode of an imported cluster. Absent if this stack created the cluster. */
     readonly adoption?: "observe" | "manage";
     /** The machines that were already part of the cluster when it was adopted. */
     readonly adopted?: readonly string[];
@@ -90,9 +93,9 @@ export interface ClusterFacts
     readonly settings: Pick<ClusterConfig, SettingKey>;
     /** The HTTP proxy, without its credentials. */
     readonly httpProxy?: HttpProxy;
-    /** The date on which each node's certificates were last found to need renewal, by node name. */
+    /** For each node, the date on which `pulumi up` last triggered the renewal of its certificates. */
     readonly renewals: Readonly<Record<string, string>>;
-    /** No worker's serving certificate was issued before this date. Absent without workers. */
+    /** A lower bound for the issue dates of the workers' serving certificates. Absent if there are no workers. */
     readonly workerCertificatesIssued?: string;
     /** For each node, the machine that received its join token, and when. Saved when `pulumi up` completes. */
     readonly admissions?: Readonly<Record<string, Admission>>;
@@ -113,7 +116,7 @@ export interface ClusterFacts
     readonly hosts: MachineRecords["hosts"];
 }
 
-/** The fields that depend on the previous `pulumi up`, and not on the configuration alone. */
+/** The fields of `ClusterFacts` that depend on the previous `pulumi up` as well as on the configuration. */
 export type CarriedOverFacts = Pick<
     ClusterFacts,
     "renewals" | "workerCertificatesIssued" | "generations" | "restore" | "hosts"

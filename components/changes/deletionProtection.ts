@@ -8,7 +8,7 @@ import { etcdMembers, isRestored } from "./restores";
  */
 export interface Deletion {
     readonly name: string;
-    /** The description as a full clause: "the pool gpu would lose all of its nodes". */
+    /** A clause for the error message, such as "the pool gpu would lose all of its nodes". */
     readonly description: string;
 }
 
@@ -54,7 +54,7 @@ export function splitConfirmations(
     return { used: listed.filter(isUsed), valid: listed.filter((name, index) => !isUsed(name, index)) };
 }
 
-/** Returns an error message for each unconfirmed deletion. Each message starts with the config key `key`. */
+/** Returns an error message for each unconfirmed deletion. `key` is the config key that the messages start with. */
 export function unconfirmed(
     deletions: readonly Deletion[],
     { used, valid }: ReturnType<typeof splitConfirmations>,

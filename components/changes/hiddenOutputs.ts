@@ -4,15 +4,16 @@ import { hiddenOutputsType } from "../../base/hiddenOutputsType";
 import { resolveOutputs } from "../../base/resolveOutputs";
 import type { Resources } from "./lastOutputs";
 
-/** Keeps outputs in the Pulumi state, where the CLI and the next update find them, but a StackReference does not. */
+/** Stores outputs in the Pulumi state for the CLI and the next update. A StackReference cannot read them. */
 export class HiddenOutputs extends pulumi.ComponentResource {
     /** False if `--target` or `--exclude` skipped the component's creation, so that its outputs are not stored. */
     readonly exists: Promise<boolean>;
 
     constructor(name: string, outputs: pulumi.Inputs) {
-        // A component without inputs keeps its previous outputs when an update fails.
+        // Pass no inputs, so that Pulumi keeps this component's previous outputs when an update fails.
         super(hiddenOutputsType, name);
-        // Pulumi does not report skipped components. If this one is skipped, its child `marker` has no output.
+        // Pulumi does not report whether `--target` or `--exclude` skipped a component. Detect that with a child
+        // resource, which has no output if it was skipped.
         const marker = new random.RandomId(`${name}-marker`, { byteLength: 1 }, { parent: this });
         this.exists = resolveOutputs(marker.hex).then((hex) => pulumi.runtime.isDryRun() || typeof hex === "string");
         this.registerOutputs(outputs);

@@ -13,9 +13,9 @@ export interface SavedKeys extends KeyPlan {
 }
 
 /**
- * Decides which generations of cryptographic keys an update uses; each rotation creates one. `pki` and `keyAlgorithm`
- * apply only to a new generation, so removing them from the configuration later changes nothing. Without `rotation`,
- * the cluster uses the keys of its last finished rotation.
+ * Decides which sets of cryptographic keys an update uses. Each key rotation creates a new set. The settings `pki` and
+ * `keyAlgorithm` matter only when a set is created, so removing them later changes nothing. If `rotation` is not set,
+ * the cluster uses the keys from its last finished rotation.
  */
 export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved: KeyPlan): KeyPlan {
     const { to: { count, ...from } = { ...neverRotated, count: 0 } } = saved.record ?? {};
@@ -35,8 +35,8 @@ export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved:
 }
 
 /**
- * Reports `pki` and `keyAlgorithm` values that differ from those that the newest keys were created with. If those keys
- * do not exist yet, it validates `pki` instead.
+ * Reports a `pki` or `keyAlgorithm` setting that has changed since the cluster's newest keys were created. If this
+ * update creates new keys, validates `pki` instead.
  */
 export function keySourceRules(config: KeyConfig, saved: SavedKeys, { record }: KeyPlan, now: Date): string[] {
     const { version } = record?.to ?? neverRotated;

@@ -27,8 +27,8 @@ export function nameInUrn(urn: string): string {
 }
 
 /**
- * Unwraps nested secrets. The Pulumi SDK leaves a secret wrapped if it contains another secret, as a connection with a
- * private key does.
+ * Unwraps nested secrets. The Pulumi SDK leaves a secret wrapped if it contains another secret, for example a secret
+ * SSH connection that contains a private key.
  */
 function unwrapSecrets(value: unknown): unknown {
     if (typeof value !== "object" || value === null || pulumi.Resource.isInstance(value)) {

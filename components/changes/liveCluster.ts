@@ -17,7 +17,7 @@ export interface LiveCluster extends Storage {
     readonly api: (typeof verdicts)[number];
     /** The data of the ConfigMap `pulumi-kubeadm-state`, which says which Pulumi state last changed the cluster. */
     readonly record: Readonly<Record<string, string>> | undefined;
-    /** The response body for each of `LiveClusterArgs.paths`, in the same order; absent if there are none. */
+    /** The response body for each of `LiveClusterArgs.paths`, in the same order; absent if no path was read. */
     readonly bodies?: readonly (string | undefined)[];
 }
 
@@ -26,7 +26,7 @@ export interface LiveClusterArgs {
     readonly groups: readonly (readonly Connection[])[];
     readonly kubeconfig: string;
     readonly withVolumes: boolean;
-    /** More API paths to GET. */
+    /** Kubernetes API paths to GET. The responses are returned in `LiveCluster.bodies`. */
     readonly paths?: readonly string[];
 }
 

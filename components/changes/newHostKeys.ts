@@ -17,8 +17,8 @@ import { isRestored } from "./restores";
 const readClaim = new Script("components/platforms/hosts/read-claim.sh");
 
 /**
- * Determines which configured hosts were replaced or reinstalled. A machine with a new SSH host key is unchanged if it
- * still has this cluster's ownership file, /var/lib/pulumi-kubeadm/machine-of.
+ * Determines which configured hosts were replaced or reinstalled. A host with a new SSH host key counts as the same
+ * machine if it still has this cluster's ownership file, /var/lib/pulumi-kubeadm/machine-of.
  */
 export async function recognizeMachines(
     config: ClusterConfig,
@@ -58,7 +58,7 @@ async function hasClusterClaim(
     }
     const problem = `hosts: ${name} has a new hostKey, but SSH with that key failed (${output.trim().split("\n").at(-1) ?? ""})`;
     if (!pulumi.runtime.isDryRun()) {
-        throwAll("this change", [`${problem}; correct the key, or try again when the machine is up`]);
+        throwAll("this change", [`${problem}; correct hostKey, or try again when the machine is up`]);
     }
     await advise(
         `${problem}; pulumi up checks again, and replaces the node only if the machine was reinstalled`,

@@ -38,7 +38,7 @@ export function ownershipProblems(state: State, { api, record }: Pick<LiveCluste
     }
     if (Number(serial) === state.serial && digest !== state.digest) {
         return [
-            `state: the cluster was updated from another copy of this Pulumi state, also at serial ${serial}; ${advice}`,
+            `state: the cluster was updated from another copy of this Pulumi state (same serial, ${serial}); ${advice}`,
         ];
     }
     const others = Object.keys(state.keys).filter((name) => name in record && record[name] !== state.keys[name]);

@@ -31,7 +31,7 @@ export interface UpdateRequest {
 }
 
 interface Change {
-    /** Undefined if no update has completed. */
+    /** The cluster as of the last completed `pulumi up`; undefined if none has completed. */
     readonly before: ClusterFacts | undefined;
     readonly after: ClusterFacts;
     readonly isRestored: boolean;
@@ -55,7 +55,7 @@ export async function planUpdate(
         if (after.adoption === undefined) {
             return { ...change, approval: firstApproval };
         }
-        // Increase the revision number, so that the cluster's previous Pulumi state is rejected if it is used again.
+        // Increment `serial`, so that the Pulumi state that previously managed the cluster is rejected as outdated.
         const { serial, conversions } = await verifyAdoption(config, after, given, opts);
         return { ...change, after: { ...after, conversions }, approval: { ...firstApproval, serial: serial + 1 } };
     }

@@ -22,7 +22,7 @@ export function kubeletFlagEffects(before: ClusterFacts, after: ClusterFacts): E
         ...effectOn(controlPlanes, `${restarts.kubelet.controlPlane}, one node at a time`, key),
         ...effectOn(workers, restarts.kubelet.worker, key),
         ...registrationFlags.flatMap((flag) =>
-            effectOn(changing(flag), `the change of ${flag} takes effect only when the machine is replaced`, key),
+            effectOn(changing(flag), `changing ${flag} takes effect only when the machine is replaced`, key),
         ),
     ];
 }

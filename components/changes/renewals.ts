@@ -19,7 +19,10 @@ export function renewals(
     return Object.fromEntries(found);
 }
 
-/** The issue date of the workers' serving certificates after this update: today if they expire within `days`. */
+/**
+ * Returns the issue date for the workers' serving certificates: `today` if they are new or expire within `days`,
+ * otherwise the previous date, `before`.
+ */
 export function issueDate(
     before: string | undefined,
     { today, days }: { readonly today: string; readonly days: number },

@@ -74,8 +74,8 @@ function effectsByRole(
 export const auxiliaryReplaced = "the machine is replaced";
 
 /**
- * Lists the changed config keys that force the replacement of a load balancer, kubectl host or bastion, each with a
- * text for the preview.
+ * Returns a pair [config key, preview text] for each config change that replaces the machine `name`, which is a load
+ * balancer, the bastion, or the machine that runs kubectl.
  */
 export function auxiliaryReplacements(
     before: ClusterFacts,

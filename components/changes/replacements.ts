@@ -81,7 +81,7 @@ function addressOf(machine = ""): string {
     return machine.replace(/ .*/, "");
 }
 
-/** The part of the cluster description that the replacement rules read. */
+/** The fields of `ClusterFacts` that are needed to validate machine replacements. */
 type Cluster = RestoredCluster &
     Pick<ClusterFacts, keyof Replacements | "platform" | "adminLogin" | "hostKeys" | "localLoadBalancers">;
 
@@ -106,7 +106,7 @@ export function parallelismRules(before: Cluster, after: Cluster, parallelism: n
     return length <= parallelism || isRestored(before, after)
         ? []
         : [
-              `${length} nodes would be replaced and wait for each other, but Pulumi runs only ${parallelism} operations in parallel; ` +
+              `${length} node replacements would wait for each other, but Pulumi runs only ${parallelism} operations in parallel; ` +
                   `put PULUMI_PARALLEL=${length + 1} in front of the command`,
           ];
 }
@@ -127,13 +127,13 @@ function lossRules(before: Cluster, after: Cluster): string[] {
             ? [
                   `${keyOf(only)}: ${only} is the only control plane, so no other machine ` +
                       `${onlyMember === "" ? "holds the cluster's data" : "serves its API"}; ` +
-                      "set controlPlaneNodes to 3 first, and replace it in a second update",
+                      "set controlPlaneNodes to 3 first, and replace the machine in a second update",
               ]
             : []),
         ...(otherMembers.length === 0 && requested.includes(onlyMember)
             ? [
                   `${keyOf(onlyMember)}: ${onlyMember} is the only member of etcd, so no other machine holds the cluster's data; ` +
-                      "set etcdNodes to 3 first, and replace it in a second update",
+                      "set etcdNodes to 3 first, and replace the machine in a second update",
               ]
             : []),
         ...(blocked.length > 0 && before.kubernetesVersion !== after.kubernetesVersion
@@ -149,8 +149,8 @@ function lossRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses to reinstall so many servers at once that etcd loses quorum. Their disks are wiped before their etcd members
- * can be removed safely.
+ * Refuses an update that reinstalls the machines of half or more of the etcd members. etcd would lose quorum, because
+ * the disks are wiped before the members can be removed.
  */
 function quorumRules(before: Cluster, after: Cluster): string[] {
     const members = etcdMembers(before);
@@ -165,8 +165,8 @@ function quorumRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses to change the machine that runs kubectl and to remove nodes in the same `pulumi up`. Pulumi would try to
- * drain those nodes from the old machine, or with the old SSH login.
+ * Refuses an update that both removes nodes and changes the machine that runs kubectl. Pulumi would try to drain the
+ * nodes by running kubectl on the old machine, or with the old SSH login.
  */
 function adminRules(before: Cluster, after: Cluster): string[] {
     const machine = changedAdmin(before, after);
@@ -177,13 +177,13 @@ function adminRules(before: Cluster, after: Cluster): string[] {
         ? []
         : [
               `${machine} cannot be replaced or get a new SSH login in an update that removes nodes (${leaving.join(", ")}), ` +
-                  "because it runs kubectl to remove them; change the machine first, then the nodes in a second update",
+                  "because it runs kubectl to remove them; change that machine first, and remove the nodes afterwards",
           ];
 }
 
 /**
- * If the machine that runs kubectl or its SSH login changes, returns the start of an error message: "<config key>:
- * <machine>".
+ * Checks whether the machine that runs kubectl is replaced or gets a new SSH login. If so, returns the start of an
+ * error message, such as "hosts: admin".
  */
 function changedAdmin(before: Cluster, after: Cluster): string | undefined {
     if (before.localLoadBalancers !== after.localLoadBalancers) {

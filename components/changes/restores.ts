@@ -3,13 +3,13 @@ import type { PlatformTraits } from "../../config/platformTraits";
 import type { Effect } from "../../config/effects";
 import { dataLoss } from "./dataLoss";
 
-/** What the stack remembers about restores from etcd snapshots, which the `restoreFrom` key requests. */
+/** The history of etcd restores, saved in the stack outputs. The config key `restoreFrom` triggers a restore. */
 export interface Restore {
     /** The value of the config key `restoreFrom` when the stack outputs were saved; empty if unset. */
     readonly from: string;
     /** The number of restores so far. */
     readonly count: number;
-    /** The snapshot that the cluster was last restored from, as a preview shows it; empty if it was never restored. */
+    /** Identifies the last restore, as "<count>: <snapshot>, sha256 <checksum>"; empty if there was none. */
     readonly origin: string;
 }
 
@@ -33,7 +33,7 @@ export function restoreAfter(before: Restore, from: string, checksum: string): R
     return { from, count, origin: `${count}: ${from}, sha256 ${checksum.slice(0, 12)}` };
 }
 
-/** The part of the cluster description that the restore rules read. */
+/** The fields of `ClusterFacts` that are needed to validate an etcd restore. */
 export interface RestoredCluster {
     readonly restore: Restore;
     readonly kubernetesVersion: string;

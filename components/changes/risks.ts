@@ -3,7 +3,7 @@ import { minorOf } from "../../base/kubernetes";
 import { compareVersions } from "../../config/values/version";
 import { quote } from "../machine/script";
 
-/** An object with this annotation set to "true" is not reported. */
+/** The pre-upgrade checks and `npm run status` ignore objects that have this annotation set to "true". */
 export const ignoreAnnotation = "pulumi-kubeadm/ignore";
 
 export interface Risk {
@@ -138,10 +138,10 @@ function budgetRisk({ metadata: { namespace = "", name, ownerReferences }, spec,
     return [
         {
             what: `the PodDisruptionBudget ${namespace}/${name} allows no disruption (${status.currentHealthy} pods are healthy, ${status.desiredHealthy} required), so it blocks drains`,
-            advice: `add a replica or relax the budget; if an operator moves these pods off cordoned nodes, skip this check with npm run kubectl -- annotate poddisruptionbudget --namespace ${namespace} ${argument} ${ignoreAnnotation}=true`,
+            advice: `add a replica or relax the budget; if a Kubernetes operator moves these pods off cordoned nodes, skip this check with npm run kubectl -- annotate poddisruptionbudget --namespace ${namespace} ${argument} ${ignoreAnnotation}=true`,
             isFailing: false,
-            // A budget with an owner does not stop the upgrade: database operators block evictions on purpose, and move
-            // the primary themselves when its node is cordoned.
+            // A PodDisruptionBudget with ownerReferences does not block the upgrade: database operators block evictions
+            // on purpose, and move the primary themselves when its node is cordoned.
             ...(ownerReferences === undefined ? { stops: "minor" as const } : {}),
         },
     ];
@@ -152,7 +152,7 @@ function apiServiceRisk({ metadata: { name }, status: { conditions = [] } }: Api
         .filter(({ status }) => status === "False")
         .map(({ message = "" }) => ({
             what: `the APIService ${name} is unavailable, so namespaces cannot be deleted: ${message}`,
-            advice: `start the API's pods; if it was uninstalled, run npm run kubectl -- delete apiservice ${name}`,
+            advice: `start the pods that serve this API; if they were uninstalled, run npm run kubectl -- delete apiservice ${name}`,
             isFailing: true,
         }));
 }

@@ -16,7 +16,7 @@ export function rotationRules(
     const wanted = after.rotation ?? neverRotated;
     if (wanted.phase !== "finish" && after.autoscalingPools.length > 0) {
         return [
-            `rotation: the instances of ${after.autoscalingPools.join(", ")} cannot be given new keys; ` +
+            `rotation: autoscaling pools (${after.autoscalingPools.join(", ")}) cannot be given new keys; ` +
                 "move their pods to a pool with a fixed count, and remove the autoscaling pools until the rotation is finished",
         ];
     }
@@ -85,8 +85,8 @@ export function rotationEffects(before: ClusterFacts, after: ClusterFacts): Effe
     const { controlPlaneNodes, etcdNodes, workerNodes } = after;
     const isFinal = to.phase === "finish" && from.phase === "sign";
     const consequences = {
-        trust: "the old keys sign certificates and tokens, and the new keys are trusted too; the built-in addons restart; all kubeconfigs change, and must be handed out again",
-        sign: "the new keys sign certificates and tokens, and the old keys are still trusted; all kubeconfigs change, and must be handed out again",
+        trust: "the old keys sign certificates and tokens, and the new keys are trusted too; the built-in addons restart; all kubeconfigs change, so give users the new ones",
+        sign: "the new keys sign certificates and tokens, and the old keys are still trusted; all kubeconfigs change, so give users the new ones",
         finish: isFinal
             ? "certificates and tokens signed by old keys are rejected; this stack can still restore older snapshots"
             : "the new keys are deleted",

@@ -26,7 +26,7 @@ import type { ReadApi } from "./risks";
 import type { SavedState } from "./savedState";
 import { checkUpgrade } from "./upgradeCheck";
 
-/** The inputs for checking a `pulumi up` of an existing cluster. */
+/** The inputs of the safety checks that run before an existing cluster is updated. */
 export interface Update {
     readonly config: ClusterConfig;
     readonly releases?: readonly object[];
@@ -45,7 +45,7 @@ export interface Approval {
     readonly confirmed: readonly string[];
 }
 
-/** The `Approval` for the first `pulumi up`: a new cluster needs no safety checks. */
+/** Stands in for the result of the safety checks in the first `pulumi up`, since a new cluster needs no checks. */
 export const firstApproval: Approval = { serial: 1, keys: {}, confirmed: [] };
 
 /**
@@ -109,8 +109,8 @@ async function approveUpgrade(update: Update, opts: pulumi.InvokeOptions): Promi
 }
 
 /**
- * Reads the running cluster through the admin machine or, if that fails, through the control planes. It also tries the
- * SSH logins from the configuration, in case those in the Pulumi state are outdated.
+ * Queries the cluster over SSH from the machine that normally runs kubectl or, if that fails, from a control plane. It
+ * also tries the SSH logins from the configuration, in case those in the Pulumi state are outdated.
  */
 function inspect(
     { config, before, after, state }: Update,
@@ -159,7 +159,7 @@ export function liveDeletions(
             ];
         }
         const claims = localClaims(live, last.nodes?.find((node) => node.name === name)?.nodeName ?? name);
-        const description = `${name} holds the local volumes of ${claims.join(", ")}, whose data does not move to another machine`;
+        const description = `${name} holds the local volumes of ${claims.join(", ")}; the data in these PersistentVolumeClaims is not moved to another machine`;
         return claims.length === 0 ? [] : [{ name, description }];
     });
 }

@@ -21,7 +21,7 @@ import { nameInUrn, type Resources } from "./lastOutputs";
  * `pulumi up` too.
  */
 export interface SavedState extends Revision {
-    /** A random ID that links this stack to its cluster. Empty for stacks of older releases. */
+    /** A random ID that links this stack to its cluster. Empty if an older pulumi-kubeadm release wrote the state. */
     readonly stackId: string;
     readonly keys: Fingerprints;
     /** The seed of the encryption keys. This field and the next three are secret. */

@@ -89,8 +89,8 @@ function togglesDualStack(before: ClusterFacts, after: ClusterFacts): boolean {
 }
 
 /**
- * Refuses to remove the first service account issuer, or to remove all current audiences. The tokens of running pods
- * name that issuer and those audiences, and would be rejected until they are refreshed.
+ * Refuses to remove the issuer of the current service account tokens, or to remove all current audiences. The tokens of
+ * running pods name that issuer and those audiences, and would be rejected until they are refreshed.
  */
 function serviceAccountTokenRules(before: ClusterFacts, next: ClusterFacts): string[] {
     // A changed `dnsDomain` is refused by another rule, so ignore it here.
@@ -132,8 +132,8 @@ function audiencesOf(facts: ClusterFacts): string[] {
 }
 
 /**
- * Refuses to remove all existing control planes: one must stay to keep the etcd data. Shrinking to one is safe, because
- * members leave one at a time.
+ * Refuses to remove all existing control planes: one must stay to keep the etcd data. Scaling down to a single control
+ * plane is safe, because etcd members leave one at a time.
  */
 function controlPlaneRules(before: ClusterFacts, after: ClusterFacts): string[] {
     return before.controlPlaneNodes.some((name) => after.controlPlaneNodes.includes(name))
@@ -194,7 +194,7 @@ function skippedMinor(before: string, after: string): string | undefined {
 }
 
 /**
- * Refuses to add nodes or remove control planes during an upgrade. A new node would be newer than the API servers. A
+ * Refuses an upgrade that also adds nodes or removes control planes. A new node would be newer than the API servers. A
  * control plane that awaits removal is not upgraded, which blocks kubeadm's addon upgrade. Neither applies to an etcd
  * restore.
  */

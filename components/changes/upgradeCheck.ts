@@ -9,8 +9,8 @@ interface Node {
 }
 
 /**
- * Checks the running cluster before an upgrade. An upgrade that has already begun gets only warnings, because a node
- * that it left drained may be the cause of the problem.
+ * Checks the running cluster before an upgrade. When an interrupted upgrade is resumed, failed checks are only
+ * warnings, because they may be caused by a node that is still drained.
  */
 export async function checkUpgrade(
     read: ReadApi,
@@ -28,7 +28,7 @@ export async function checkUpgrade(
         .filter((node) =>
             node.status.conditions?.some(({ type, status }) => type === "DiskPressure" && status === "True"),
         )
-        .map(({ metadata: { name } }) => `${name} has no disk space for the new version (DiskPressure); free some`);
+        .map(({ metadata: { name } }) => `${name} has no disk space for the new version (DiskPressure); free up space`);
     const lines = (stops: boolean): string[] =>
         risks.filter((risk) => stopsUpgrade(risk, from, to) === stops).map(({ what, advice }) => `${what}; ${advice}`);
     const blockers = [...fullDisks, ...lines(true)];

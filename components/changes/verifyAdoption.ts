@@ -17,14 +17,14 @@ import { type ClusterFacts, knownNodes, stateFormat } from "./clusterFacts";
 import { keyVersionOf } from "./encryption";
 
 const readAdopted = new Script("components/cluster/read-adopted.sh");
-/** Stays below sshd's default limit of ten concurrent login attempts (MaxStartups), which matters on a bastion. */
+/** The limit on parallel SSH logins. It is below sshd's default MaxStartups (10), so a bastion drops none of them. */
 const loginsAtOnce = 8;
 
 /** The output of read-adopted.sh, parsed from its "name value" lines. */
 export type Report = Readonly<Record<string, string | undefined>>;
 
 export interface Verified extends Required<Pick<ClusterFacts, "conversions">> {
-    /** The revision number recorded in the cluster by the stack that managed it before, or 0 if there is none. */
+    /** The Pulumi state revision number that the previous stack recorded in the cluster, or 0 if there is none. */
     readonly serial: number;
 }
 
@@ -79,7 +79,7 @@ export function machineProblems(name: string, report: Report, facts: ClusterFact
             ...unless(report["node"] === undefined, "the machine is a node; use a machine outside the cluster"),
             ...unless(
                 isOurs,
-                `no HAProxy here trusts pki.ca; if you run your own load balancer, name this machine ${admin}`,
+                `this machine has no HAProxy that trusts pki.ca; if you run your own load balancer, name this machine ${admin}`,
             ),
         ];
     }
@@ -126,7 +126,7 @@ function controlPlaneProblems(report: Report, facts: ClusterFacts, pki: GivenPki
         ...(["podSubnet", "serviceSubnet", "dnsDomain"] as const).flatMap((key) =>
             differs(key, report[key], facts[key]),
         ),
-        ...unless(unlisted.length === 0, `hosts has no machine for the nodes ${unlisted.join(", ")}`),
+        ...unless(unlisted.length === 0, `the hosts setting has no entry for the nodes ${unlisted.join(", ")}`),
         ...unless(
             report["converted"] !== undefined || facts.cni === "none",
             "the cluster has its own pod network; set cni: none",

@@ -19,16 +19,16 @@ export interface MachineAccess {
     readonly bastion?: string;
 }
 
-/** The secret stack output `access`: the logins and keys that the CLI needs to connect to a cluster. */
+/** The secret stack output `access`: the logins and keys that commands such as `npm run status` connect with. */
 export interface ClusterAccess {
-    /** The format version. Increase it with any change that an older CLI would misread. */
+    /** The format version. Increase it with any change that an older pulumi-kubeadm CLI would misread. */
     readonly version: 1;
     /** The prefix of the machines' resource names; empty unless the cluster is a KubeadmCluster component. */
     readonly prefix: string;
     readonly kubeconfig: string;
     readonly machines: readonly MachineAccess[];
     readonly loginKey: string;
-    /** The admin machine's private SSH key, if it differs from `loginKey`. */
+    /** The private SSH key for logging in to the machine that runs kubectl, if it differs from `loginKey`. */
     readonly adminKey?: string;
     /** The S3 location of the etcd snapshots and how to access it; omitted if they are not uploaded. */
     readonly bucket?: BucketAccess & { readonly to: string };
@@ -80,7 +80,7 @@ function machineAccess(machine: Machine, { admin, adminKey }: Platform) {
         user,
         hostKey,
         key: machine === admin && adminKey !== undefined ? ("adminKey" as const) : ("loginKey" as const),
-        // Every platform uses its admin machine as the jump host.
+        // The jump host is always the machine that runs kubectl (`admin`).
         ...(proxy === undefined ? {} : { bastion: admin.name }),
     };
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Takes the place of `kubeadm init` in an adopted cluster: records on each Node which machine runs it.
-# Without that, admit.sh would treat the Node as the leftover of a replaced machine.
+# Takes the place of `kubeadm init` in an adopted cluster: annotates each Node with the ID of its machine.
+# Without the annotation, admit.sh would treat the Node as the leftover of a replaced machine.
 : "${NAMES[@]:?}" "${IDENTITIES[@]:?}"
 
 main() {

@@ -14,7 +14,7 @@ import { admissionOfMachine } from "./initialize";
 import { type ManagedNodes, manageNodes } from "./manageNodes";
 import { namedKubeconfigs } from "./namedKubeconfigs";
 
-/** A highly available Kubernetes cluster on the machines of a platform. */
+/** A highly available Kubernetes cluster. The platform (`aws`, `hosts` or `local`) supplies its machines. */
 export class Cluster extends pulumi.ComponentResource {
     /** The admin kubeconfig for the user's computer. Secret. */
     readonly kubeconfig: pulumi.Output<string>;
@@ -28,7 +28,7 @@ export class Cluster extends pulumi.ComponentResource {
     readonly nodes: pulumi.Output<NodeFacts[]>;
     /** Resolves when every node has joined and is Ready. */
     readonly completed: pulumi.Output<unknown>;
-    /** Like `completed`, but unknown in a preview that adds a node. */
+    /** Resolves when every node has joined and is Ready. Its value is unknown in a preview that adds a node. */
     readonly joined: pulumi.Output<unknown>;
     /** For each node name, the machine that was allowed to join under that name. */
     readonly admissions: pulumi.Output<Record<string, Admission>>;
@@ -39,7 +39,7 @@ export class Cluster extends pulumi.ComponentResource {
     /** The key that decrypts the snapshots in S3; undefined if none are uploaded. Secret. */
     readonly etcdSnapshotsKey: pulumi.Output<string> | undefined;
     readonly pki: Pki;
-    /** The kubeconfig of the scripts that run on the admin machine. Secret. */
+    /** The kubeconfig that this program's own scripts use for kubectl. Secret. */
     readonly stepsKubeconfig: pulumi.Output<string>;
 
     constructor(name: string, args: ClusterArgs, opts?: pulumi.ComponentResourceOptions) {

@@ -30,7 +30,7 @@ export function clusterAddons(args: PhaseArgs, clusterSteps: readonly pulumi.Res
     return {
         beforeNodes: [...network.beforeNodes, ...early],
         afterNodes({ members, changes }) {
-            // Upgrade the platform's addons last: a cloud controller manager must not be newer than any API server.
+            // Upgrade the cloud-specific addons last: a cloud controller manager must not be newer than any API server.
             const addons = [...(exists ? ofPlatform(members) : early), ...network.afterNodes(members)];
             const metrics = new MetricsServer(
                 `${prefix}metrics-server`,
@@ -59,7 +59,7 @@ export function clusterAddons(args: PhaseArgs, clusterSteps: readonly pulumi.Res
     };
 }
 
-/** The settings that determine the pods of CoreDNS and kube-proxy. */
+/** The settings that affect the CoreDNS and kube-proxy pods. */
 function kubeadmAddonSettings({
     clusterConfiguration,
     kubeProxy,

@@ -17,7 +17,7 @@ export interface ClusterArgs extends RestoreSource {
     readonly data: random.RandomId;
     /** Names of the nodes that existed after the last completed `pulumi up`. */
     readonly knownNodes: readonly string[];
-    /** The date on which each node's certificates were last found to need renewal, by node name. */
+    /** For each node name, the date on which a certificate renewal was last triggered. */
     readonly renewals: Readonly<Record<string, string>>;
     /** Changing this date renews the kubelet serving certificates of all workers. */
     readonly workerCertificatesIssued?: string | undefined;
@@ -43,7 +43,7 @@ export interface ClusterArgs extends RestoreSource {
     readonly prefix?: string;
 }
 
-/** The arguments shared by the phases that build a cluster. */
+/** The arguments shared by the functions that build a cluster, such as `initialize` and `joinAll`. */
 export interface PhaseArgs extends ClusterArgs {
     /** The Pulumi resource name of `parent`, the Cluster component. */
     readonly name: string;

@@ -8,7 +8,7 @@ import { ownerKey } from "../addons/releases/release";
 import { releaseStep } from "../addons/releases/releaseAddon";
 import type { PhaseArgs } from "./clusterArgs";
 
-/** Ends a key rotation phase by updating the affected Kubernetes objects, after all nodes (`members`) are updated. */
+/** Ends a key rotation phase by updating the affected Kubernetes objects, once all nodes are updated. */
 export function completeRotation(args: PhaseArgs, members: readonly pulumi.Resource[]): pulumi.CustomResource[] {
     const { name, parent, config, context, now, snapshot } = args;
     const { rotation } = context.pki;
@@ -55,8 +55,8 @@ async function restartAddons(client: AdminClient, addons: readonly string[], now
         "--all-namespaces",
         "--show-managed-fields",
     );
-    // Like `kubectl rollout restart`, but with the same timestamp for all workloads, because the pod template of
-    // node-dns is copied from CoreDNS and must still match.
+    // Like `kubectl rollout restart`, but with one timestamp for all workloads. The node-dns pod template is a copy of
+    // CoreDNS's, so both must get the same annotation.
     const metadata = { annotations: { "kubectl.kubernetes.io/restartedAt": now } };
     const patch = [
         "--field-manager",

@@ -11,7 +11,7 @@ main() {
   refuse_skipped_minor
   wait_for 120 "all nodes to be Ready" all_are_ready ||
     fail "not all nodes are Ready: $LAST_SEEN" "an upgrade would make one more node unavailable" "repair, replace or remove those nodes first"
-  wait_for 60 "all members of etcd to be healthy" etcdctl endpoint health --cluster ||
+  wait_for 60 "all etcd members to be healthy" etcdctl endpoint health --cluster ||
     fail "etcd is not healthy: $(grep --invert-match ' is healthy' <<<"$LAST_SEEN" || echo "not all members have answered in time")" \
       "an upgrade restarts each etcd member in turn" "repair the member or replace its machine first"
   etcd_is_new_enough
@@ -90,7 +90,7 @@ etcd_is_new_enough() {
   oldest=$(members_are_at_least "$ETCD_MINIMUM") ||
     fail "an etcd member runs $oldest, but the upgrade to Kubernetes $KUBERNETES_VERSION requires at least etcd $ETCD_MINIMUM" \
       "an earlier release of pulumi-kubeadm installed this etcd, or one of your patches pins its image" \
-      "set kubernetesVersion back and run \`pulumi up\`, which updates etcd; if a patch pins the etcd image, pin a newer one"
+      "revert kubernetesVersion and run \`pulumi up\`, which updates etcd; if a patch pins the etcd image, pin a newer one"
 }
 
 main "$@" </dev/null

@@ -14,7 +14,7 @@ import { WorkerPool } from "../workers/workerPool";
 import { adoptionRecord } from "./adopt";
 import type { ClusterArgs, PhaseArgs } from "./clusterArgs";
 
-/** How many workers the program works on at once. Each has at most one SSH connection open. */
+/** How many worker nodes are set up or updated in parallel. Each uses at most one SSH connection. */
 const workersAtOnce = 32;
 
 /** A cluster after `kubeadm init`. */
@@ -24,7 +24,7 @@ export interface Initialized {
     readonly pools: readonly WorkerPool[];
     /** External etcd; undefined with stacked etcd. */
     readonly etcd: Etcd | undefined;
-    /** The resource that records that `kubeadm init` has run. */
+    /** The resource that runs `kubeadm init`. Its presence in the Pulumi state marks the cluster as initialized. */
     readonly record: pulumi.Resource;
     /** True if no `pulumi up` has completed yet and `kubeadm init` ran with the current configuration. */
     readonly isUpToDate: Promise<boolean>;

@@ -23,15 +23,16 @@ export interface JoinedNodes {
 }
 
 /**
- * Declares the join steps of all nodes. Nodes join in parallel. Control planes are then reconfigured one at a time,
- * followed by the worker pools.
+ * Declares the resources that join all nodes to the cluster. Nodes join in parallel. Control planes are then
+ * reconfigured one at a time, followed by the worker pools.
  */
 export function joinAll(
     { name, parent, context, knownNodes }: PhaseArgs,
     { controlPlanes, pools, isUpToDate }: Initialized,
     { gate, runningEtcd, removalMarker, clusterSteps, dependsOn }: JoinOrder,
 ): JoinedNodes {
-    // Nodes that join with their final configuration need not wait for each other.
+    // In a new cluster that was initialized with the current configuration, nodes need no reconfiguration after
+    // joining, so they do not wait for each other.
     const after = (step = gate) => [gate, ...runningEtcd, isUpToDate.then((isFinal) => (isFinal ? gate : step))];
     const joined = controlPlanes.map((node, index) => {
         const ahead = controlPlanes[index - 1];
@@ -39,7 +40,7 @@ export function joinAll(
         return node.join({ removalMarker, dependsOn: [...clusterSteps, ...dependsOn], settlesAfter });
     });
     const members = controlPlanes.flatMap(({ member }) => member ?? []);
-    // Install admit.sh even if no workers are configured: it is still needed to remove the last worker.
+    // Install admit.sh even if no workers are configured: this script also removes nodes, including the last worker.
     const stored = storeAdmit(`${name}-worker-scripts`, context, { parent });
     const beforeWorkers = [...dependsOn, stored, context.admin.resource];
     const rollouts = pools.map((pool) =>

@@ -31,8 +31,8 @@ export function manageNodes(phase: PhaseArgs, kubectl: pulumi.Resource): Managed
     const { name, parent, config, platform, context, machines, exists } = phase;
     const balancers = loadBalancers(phase);
     platform.whenBalancing?.(balancers);
-    // In an existing cluster `marker` must not depend on the machines. That would be a cycle: a replacement machine
-    // may wait for the old node's removal, and that removal depends on `marker`.
+    // In an existing cluster, the `removalMarker` resource must not depend on the machines, or there would be a cycle:
+    // a replacement machine may wait for the old node's removal, which depends on the marker.
     const markerDependencies = exists ? [] : platform.machines.map(({ resource }) => resource);
     const marker = removalMarker(`${name}-evictions`, phase.data, markerDependencies, { parent });
     const initialized = initialize(phase, marker);

@@ -27,8 +27,8 @@ export function namedKubeconfigs(
     const { config, context, existingResources = new Set<string>() } = args;
     const configured = Object.entries(config.kubeconfigs ?? {}).sort(([one], [other]) => (one < other ? -1 : 1));
     const group = `${args.name}-kubeconfigs`;
-    // Keep the component after the last kubeconfig is removed: an etcd restore may bring back revoked role bindings,
-    // and the component deletes them again.
+    // Keep reconciling the role bindings even after the last kubeconfig is removed: an etcd restore may bring back
+    // revoked bindings, which must be deleted again.
     if (configured.length === 0 && !existingResources.has(group)) {
         return undefined;
     }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints the pods and the token Secrets that may still depend on the old keys of a rotation. Read-only.
+# Prints the pods and token Secrets that may still depend on the keys that are being rotated out. Read-only.
 
 main() {
   kubectl_once --namespace kube-system get configmap kube-root-ca.crt --show-managed-fields \

@@ -18,10 +18,10 @@ export function clusterDataMarker(
 }
 
 /**
- * A marker resource that makes an etcd restore skip draining and removing the old nodes: the old cluster is being
- * discarded, and the machine that runs kubectl may be gone. A restore replaces `data` (see `clusterDataMarker`), which
- * deletes this marker before any machine. Pulumi then skips the node removal scripts, because they are `deletedWith`
- * the marker. The marker is recreated once the resources in `machines` exist.
+ * A marker resource that keeps an etcd restore from draining and removing the old nodes. The old cluster is discarded
+ * anyway, and the machine that runs kubectl may be gone. During a restore, Pulumi replaces the `clusterDataMarker`
+ * resource, and therefore deletes this marker before it deletes any machine. It then skips the node removal scripts,
+ * because their `deletedWith` option names this marker. The marker is recreated once `machines` exist.
  */
 export function removalMarker(
     name: string,

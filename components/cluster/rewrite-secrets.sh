@@ -11,7 +11,7 @@ main() {
   list=$(kubectl get secrets --all-namespaces --no-headers)
   mapfile -t secrets < <(references <<<"$list")
   for ((index = 0; index < ${#secrets[@]}; index += at_once)); do
-    phase "encrypting Secrets with key $KEY_VERSION, $index of ${#secrets[@]} done"
+    phase "encrypting Secrets with key version $KEY_VERSION ($index of ${#secrets[@]} done)"
     rewrite "${secrets[@]:index:at_once}"
   done
 }

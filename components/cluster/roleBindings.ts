@@ -45,7 +45,8 @@ function identityOf({ metadata: { namespace = "", name } }: KubernetesObject): s
 async function ensureNamespaces(grants: readonly Grant[], client: AdminClient): Promise<void> {
     const names = [...new Set(grants.flatMap(({ namespaces = [] }) => namespaces))];
     if (names.length > 0) {
-        // Use a separate field manager. Applying with the addons' manager would remove their labels from the namespace.
+        // Use a separate field manager. Reusing the one for addons would remove the namespace labels that an addon has
+        // set.
         await client.kubectl(
             ["apply", "--server-side", "--field-manager", "pulumi-kubeadm-kubeconfigs", "--validate=false"],
             names.map((name) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } })),

@@ -25,14 +25,14 @@ export interface StateRecordArgs {
     readonly deletionProtection: boolean;
     readonly admin: Machine;
     readonly kubeconfig: pulumi.Output<string>;
-    /** All resources of the cluster. */
+    /** The resources to wait for before writing the ConfigMap: all other resources of the cluster. */
     readonly after: readonly pulumi.Resource[];
 }
 
 /**
- * Writes a ConfigMap that identifies the Pulumi state that manages the cluster (ADR 29). This resource depends on the
- * whole cluster, so it is updated last and destroyed first. Setting `protect` on it therefore stops a destroy before
- * anything is deleted.
+ * Records in a ConfigMap which Pulumi state manages the cluster (ADR 29). This resource depends on the whole cluster,
+ * so it is updated last and destroyed first. Setting `protect` on it therefore stops a destroy before anything is
+ * deleted.
  */
 export class StateRecord extends pulumi.ComponentResource {
     /**

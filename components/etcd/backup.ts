@@ -4,7 +4,7 @@ import { readScript, type Value } from "../machine/script";
 /** The command that takes a snapshot. It is installed on each machine that runs an etcd member. */
 const snapshotScript = readScript("components/etcd/etcd-snapshot.sh").trimEnd();
 
-/** The input variables of the script backup.sh on a machine that runs an etcd member. */
+/** The input variables for backup.sh, if the machine runs an etcd member. */
 export function backupValues({ every, keep }: EtcdSnapshots): Readonly<Record<string, Value>> {
     const minutes = minutesOf(every);
     return {
@@ -23,7 +23,7 @@ export const noBackup: Readonly<Record<string, Value>> = {
     SNAPSHOT_KEEP: "",
 };
 
-/** The systemd OnCalendar expression for an interval that divides an hour or a day. */
+/** Converts an interval to a systemd OnCalendar expression. The interval must divide evenly into an hour or a day. */
 export function calendar(minutes: number): string {
     if (minutes === 24 * 60) {
         return "*-*-* 00:00:00 UTC";

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Removes any stale etcd member at this machine's address, then adds the machine as a learner (a non-voting member).
-# On delete, removes the member as soon as the quorum allows it.
+# When the Pulumi resource is deleted, removes the member as soon as etcd would keep its quorum without it.
 : "${ADDRESS:?}" "${IDENTITY:?}"
 
 main() {

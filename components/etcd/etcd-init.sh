@@ -16,7 +16,7 @@ main() {
   if [[ -n $SNAPSHOT_CHECKSUM ]]; then
     restore_snapshot
   fi
-  phase "starting the first member of etcd"
+  phase "starting the first etcd member"
   write_first_start new "$NODE=https://$ADDRESS:2380"
   systemctl --no-block start etcd
   wait_for 120 "etcd to be healthy" is_healthy ||
@@ -52,7 +52,7 @@ refuse_second_cluster() {
     ! curl --noproxy '*' --silent --max-time 3 --cacert "${client_files[0]}" --cert "${client_files[1]}" --key "${client_files[2]}" \
       --output /dev/null "$url/health" ||
       fail "etcd with the same CA already runs at $url" "this cluster already exists" \
-        "etcd is initialized only once; if this Pulumi state is outdated, import the current one"
+        "etcd is initialized only once; if this Pulumi state is outdated, import the latest state"
   done
 }
 

@@ -50,12 +50,12 @@ wait_for_turn() {
   local oldest
   phase "waiting until etcd has a quorum without this member"
   wait_for 600 "etcd to have a quorum without $NODE" may_restart ||
-    fail "another member of etcd is missing or not healthy: $LAST_SEEN" "restarting this member would put the quorum at risk" \
+    fail "another etcd member is missing or not healthy: $LAST_SEEN" "restarting this member would put the quorum at risk" \
       "repair or replace the other member's machine, then run \`pulumi up\` again"
   changes_release || return 0
   oldest=$(members_are_at_least "$ETCD_MINIMUM") ||
     fail "an etcd member runs $oldest, but the new etcd release requires at least $ETCD_MINIMUM" \
-      "an earlier release of pulumi-kubeadm installed this etcd" "set kubernetesVersion back and run \`pulumi up\`, which updates etcd"
+      "an earlier release of pulumi-kubeadm installed this etcd" "revert kubernetesVersion and run \`pulumi up\`, which updates etcd"
 }
 
 # Whether this member may restart now: either it is the only member, or it holds the restart lock and the other members

@@ -55,7 +55,7 @@ export function clientUrls(machines: readonly Machine[]): pulumi.Output<string[]
     return pulumi.all(machines.map(({ address }) => pulumi.interpolate`https://${address}:2379`));
 }
 
-/** The inputs of the EtcdMember component: a readable description that a preview compares field by field. */
+/** An etcd member's settings as Pulumi inputs, so that a preview shows which of them change. */
 export function describe({ machine, context }: MemberArgs): pulumi.Inputs {
     const { kubernetesVersion, etcdExtraArgs, etcdCertSANs } = context.clusterConfiguration;
     return {
@@ -150,7 +150,7 @@ export function admitValues(args: MemberArgs): Values {
     return { ...joinValues(args), ...clientValues(args.context.pki, args.endpoints) };
 }
 
-/** The endpoints and credentials with which the admin machine connects to etcd. */
+/** The etcd endpoints and client credentials for etcdctl on the machine that runs kubectl. */
 export function clientValues(identity: Pki, endpoints: pulumi.Output<string[]>): Values {
     return {
         ETCD_ENDPOINTS: endpoints,

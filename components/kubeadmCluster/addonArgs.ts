@@ -20,9 +20,9 @@ const placeholders: readonly (readonly [RegExp, unknown])[] = [
 ];
 
 /**
- * Replaces unknown values in the addon arguments with placeholders during a preview. Omitting them, as is done for
- * other arguments, would make the preview show the addons as removed. Also covers `kubeconfigs`, `rotation` and
- * `adoption`. Throws if an unknown value has no placeholder.
+ * During a preview, replaces unknown values with placeholders in the addon arguments and in `kubeconfigs`, `rotation`
+ * and `adoption`. If these values were simply omitted, the preview would show the addons as removed. Throws if an
+ * unknown value has no placeholder.
  */
 export function knownAddonArgs(subject: string, args: Readonly<Record<string, unknown>>): Record<string, unknown> {
     const problems: string[] = [];

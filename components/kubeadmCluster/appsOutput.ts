@@ -7,7 +7,10 @@ import { storageClass } from "../addons/upstreamReleases";
 import type { IngressEndpoint, Platform } from "../platforms/platform";
 import type { KubeadmApps } from "./args";
 
-/** The output `apps`. It is omitted if neither ingress nor storage is on. */
+/**
+ * Builds the output `apps`: the ingress address and class names (such as the StorageClass) for applications to use.
+ * Omitted if both ingress and storage are disabled.
+ */
 export function appsOutput(
     config: ClusterConfig,
     { ingress }: Platform,

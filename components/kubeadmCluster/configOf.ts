@@ -66,8 +66,8 @@ const placeholderKey = "-----BEGIN PRIVATE KEY-----\nknown by the update\n-----E
 
 /**
  * Fills in the host fields that are unknown during a preview, so that validation can run. An unknown address becomes
- * the host's previous address, or a dummy for a new host. The preview assumes a new machine if the `identity` field is
- * unknown or, without that field, if the address or host key is unknown.
+ * the host's previous address, or a dummy for a new host. A host counts as a new machine if its `identity` field is
+ * unknown. A host without that field counts as new if its address or host key is unknown.
  */
 function withPlaceholders(hosts: unknown, before: ClusterFacts | undefined): Args {
     return Object.fromEntries(
@@ -120,8 +120,8 @@ function knownFields(map: Args): Args {
 }
 
 /**
- * Derives each pool's count from the highest number in its machine names, and lists the skipped numbers in
- * `withoutNodes`.
+ * Derives the pool sizes from the machine names. For example, worker-1 and worker-3 give `workerNodes: 3` and
+ * `withoutNodes: ["worker-2"]`.
  */
 function nodeCounts(args: Args, machines: readonly string[]): Args {
     const pools = isMap(args["workerPools"]) ? args["workerPools"] : {};

@@ -13,8 +13,8 @@ export function secretDependingOnlyOn(anchor: pulumi.Resource, value: pulumi.Out
 }
 
 /**
- * Turns off `deleteBeforeReplace` for script resources. In stacks of older releases the user's resources depend on
- * these scripts, and would be deleted with them.
+ * Turns off `deleteBeforeReplace` for script resources. In stacks deployed by older pulumi-kubeadm releases, the user's
+ * resources depend on these scripts, and would be deleted with them.
  */
 export const rerunWithoutDeleting: pulumi.ResourceTransformation = ({ resource, props, opts }) =>
     resource instanceof RemoteScript && opts.replaceOnChanges?.includes("stdin") === true

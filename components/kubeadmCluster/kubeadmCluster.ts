@@ -20,8 +20,7 @@ import { componentType, findInState } from "./findInState";
 import { resolveOutputs } from "../../base/resolveOutputs";
 import { isMap } from "./values";
 
-// Do not rename this interface: its name is part of the Pulumi schema, and so of the SDKs generated for other
-// languages.
+// Do not rename this interface: its name appears in the Pulumi schema and in the SDKs generated for other languages.
 interface NodeFacts {
     /** The machine's name in `hosts`. */
     name: string;

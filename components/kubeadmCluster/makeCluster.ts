@@ -36,7 +36,7 @@ export interface ClusterRequest {
     ) => Platform | Promise<Platform>;
     /**
      * The `KubeadmCluster` component that contains the cluster, and the prefix of its resource names. Not set if the
-     * cluster is created from a stack file.
+     * cluster is configured in Pulumi.<stack>.yaml instead.
      */
     readonly within?: { readonly parent: pulumi.Resource; readonly prefix: string };
 }
@@ -59,7 +59,7 @@ export interface MadeCluster {
     readonly facts: pulumi.Output<unknown>;
     readonly appsOutput: ReturnType<typeof appsOutput>;
     readonly nodes: Cluster["nodes"];
-    /** Everything that the CLI needs to connect. Undefined until a full `pulumi up` has completed. Secret. */
+    /** The logins and keys for the pulumi-kubeadm CLI. Undefined until a full `pulumi up` has completed. Secret. */
     readonly access: pulumi.Output<ClusterAccess | undefined>;
 }
 

@@ -39,8 +39,8 @@ main() {
   record_files "$config_file" "$CA_FILE"
 }
 
-# Prints the configuration for the installed HAProxy. Before 2.4, a health check cannot drain a server, so that line is
-# removed and an API server that is shutting down is marked down instead.
+# Prints haproxy.cfg for the installed HAProxy version. Before 2.4, a health check cannot drain a server, so the
+# `http-check expect` rule for draining is removed. A stopping API server is then marked down instead.
 config_for_version() {
   case $(haproxy -v 2>&1) in
     *"Proxy version 2."[0-3].*) sed '/^ *http-check expect error-status L7OKC /d' <<<"$HAPROXY_CONFIG" ;;
@@ -54,7 +54,7 @@ worker() {
   curl --noproxy '*' --silent --max-time 3 http://127.0.0.1:8404/ | grep --only-matching 'pid = </b> [0-9]*' || true
 }
 
-# has_another_worker OLD_PID: whether a new worker has taken over.
+# has_another_worker OLD_PID: whether a new HAProxy worker process has taken over.
 has_another_worker() {
   local now
   now=$(worker)

@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 /** The trust settings that `openssl x509 -addtrust serverAuth` appends to a certificate, in DER. */
 const trustedForServers = Buffer.from("300c300a06082b06010505070301", "hex");
 
-/** Marks the intermediate CAs of a bundle as trusted. HAProxy would otherwise require the chain up to their root. */
+/** Marks the intermediate CAs in a PEM bundle as trusted, so that HAProxy does not need the root CA as well. */
 export function opensslTrustAnchors(bundle: string): string {
     return bundle.replaceAll(/-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----/gs, (pem) => {
         const { subject, issuer, raw } = new X509Certificate(pem);

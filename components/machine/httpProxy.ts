@@ -3,7 +3,7 @@ import type { Script } from "./script";
 
 /** The HTTP proxy through which machines reach download sites, package repositories and registries. */
 export interface HttpProxy {
-    /** Secret if it contains credentials. */
+    /** The proxy URL. It is treated as a secret if it contains credentials. */
     readonly url: string;
     /** Host names, addresses and networks that bypass the proxy (NO_PROXY). */
     readonly exceptions: readonly string[];

@@ -3,10 +3,10 @@
 # Pulumi runs it only if the init resource was lost from the state, and it then fails with an explanation.
 
 main() {
-  phase "looking for the init step in the Pulumi state"
-  fail "the Pulumi state has nodes, but lacks the init step that created their cluster" \
-    "restoreFrom was reverted after a restore had started, or the init step was deleted from the Pulumi state" \
-    "if a restore had started, set restoreFrom to that snapshot again: this resets all machines, and data written after the snapshot is lost; otherwise import a Pulumi state that has the init step (docs/tasks/state.md)"
+  phase "checking whether the Pulumi state records the cluster's initialization"
+  fail "the Pulumi state has nodes, but lacks the resource that initialized the cluster" \
+    "restoreFrom was reverted after a restore had started, or that resource was deleted from the Pulumi state" \
+    "if a restore had started, set restoreFrom to that snapshot again: this resets all machines, and data written after the snapshot is lost; otherwise import a Pulumi state that has the missing resource (docs/tasks/state.md)"
 }
 
 main "$@" </dev/null

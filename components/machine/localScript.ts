@@ -6,7 +6,10 @@ import { type Script, unpack } from "./script";
 export interface LocalScriptArgs {
     readonly script: Script;
     readonly values: Values;
-    /** Values whose change replaces the resource. By default, other changes are ignored until the next replacement. */
+    /**
+     * Changing any of these values replaces the resource. By default, changes to other inputs take effect only at the
+     * next replacement.
+     */
     readonly triggers: readonly pulumi.Input<string>[];
     /**
      * Reruns the script, with the argument `update`, when its text or values change. Each rerun overwrites `stdout`.

@@ -4,7 +4,7 @@ import type { types } from "@pulumi/command";
 /** What a machine is used for. Only control planes and workers become Kubernetes nodes. */
 export type Role = "control-plane" | "worker" | "etcd" | "load-balancer" | "bastion";
 
-/** An SSH connection with a pinned ed25519 host key, for the machine and for its bastion, if any. */
+/** SSH connection settings. The ed25519 host keys of the machine and of its bastion (if any) are pinned. */
 export type Connection = types.input.remote.ConnectionArgs & {
     readonly hostKey: pulumi.Input<string>;
     readonly proxy?: types.input.remote.ProxyConnectionArgs & { readonly hostKey: pulumi.Input<string> };
@@ -31,7 +31,7 @@ export interface Machine {
     /** Whether the machine is reset and kept when it leaves the cluster. Otherwise it is deleted. */
     readonly isCleared?: boolean;
     readonly role: Role;
-    /** Name of the machine's pool. A machine that is not a node has a pool of its own. */
+    /** The name of the machine's node pool. Machines that are not nodes use a name such as "etcd" or "bastion". */
     readonly pool: string;
     readonly connection: Connection;
     /** IP address on the cluster's network. */
@@ -42,7 +42,7 @@ export interface Machine {
     readonly identity: pulumi.Output<string>;
     /** The resource that creates the machine, or that reserves an existing machine for this cluster. */
     readonly resource: pulumi.Resource;
-    /** Kubelet flags that the platform requires, without the leading dashes. */
+    /** Kubelet flags that the machine's infrastructure (such as AWS) requires, without the leading dashes. */
     readonly kubeletArgs?: pulumi.Input<Readonly<Record<string, string>>>;
 }
 
@@ -56,7 +56,7 @@ export function resourceNameOf({ name, prefix = "" }: Pick<Machine, "name" | "pr
     return `${prefix}${name}`;
 }
 
-/** The lines of a known_hosts file for machines. */
+/** The content of a known_hosts file, with one line per machine. */
 export function knownHosts(machines: readonly Machine[]): pulumi.Output<string> {
     const lines = machines.map(({ connection }) => pulumi.interpolate`${knownHost(connection)}\n`);
     return pulumi.all(lines).apply((all) => all.join(""));

@@ -35,8 +35,8 @@ main() {
   fi
 }
 
-# is_agent_rejected OUTPUT: whether sshd answered, but the login with the user's SSH agent failed. In that case even the
-# `delete` action fails, because the machine may still be running.
+# is_agent_rejected OUTPUT: whether sshd answered, but the login with the user's SSH agent failed. Unlike an unreachable
+# machine, this is an error even when deleting the resource, because the machine may still be running.
 is_agent_rejected() {
   [[ -z $LOGIN_KEY ]] &&
     [[ $1 == *"Permission denied ("* || $1 == *"authentication failures"* || $1 == *"signing failed"* ]]

@@ -11,7 +11,7 @@ import { Script } from "./script";
  */
 export const overSsh = new Script("components/machine/over-ssh.sh", "ssh.sh");
 
-/** `overSsh` for the first contact with a machine, which may still be booting. */
+/** Like `overSsh`, but first waits until the SSH login works, because a new machine may still be booting. */
 export const overSshAfterBoot = overSsh.with("await-login.sh");
 
 /**

@@ -8,21 +8,21 @@ import type { StepServer } from "./stepServer";
 
 export interface ProgramStepArgs extends Pick<local.CommandArgs, "stdin" | "delete" | "logging"> {
     readonly server: StepServer;
-    /** The step runs again when any of these values changes. */
+    /** `run` is called again when any of these values changes. */
     readonly triggers: readonly pulumi.Input<string>[];
     /**
-     * Outputs that `run` reads. The step starts only after they have resolved: waiting inside `run` could use up
-     * Pulumi's parallel operations, and so block the resources that produce them.
+     * Outputs that `run` reads. This resource is created only after they have resolved: waiting inside `run` could use
+     * up Pulumi's parallel operations, and so block the resources that produce them.
      */
     readonly reads?: unknown;
-    /** The step's work. Its result becomes `stdout`. */
+    /** The function to call when this resource is created or replaced. Its result becomes the `stdout` output. */
     readonly run: (signal: AbortSignal) => Promise<string>;
 }
 
 /**
- * A local Command that calls a function of the running program when it is created or replaced. Scripts and secrets that
- * the function uses are not stored in the Pulumi state. `delete` must be a self-contained shell command, because
- * `pulumi destroy` does not run the program.
+ * A `local.Command` resource that, on creation or replacement, calls a function in the running Pulumi program. Scripts
+ * and secrets that the function uses are not stored in the Pulumi state. `delete` must be a self-contained shell
+ * command, because `pulumi destroy` does not run the program.
  */
 export class ProgramStep extends local.Command {
     private readonly desired: unknown;
@@ -47,7 +47,7 @@ export class ProgramStep extends local.Command {
         resolveOutputs(this.urn).then(finish, finish);
     }
 
-    /** Whether the step has run with its current inputs. False if Pulumi skipped it. */
+    /** Whether `run` has been called with the current inputs. False if Pulumi skipped this resource. */
     async ranAsDescribed(): Promise<boolean> {
         const ran = await resolveOutputs([this.triggers, this.stdin]).catch(() => undefined);
         return !pulumi.containsUnknowns(ran) && isDeepStrictEqual(ran, await resolveOutputs(this.desired));

@@ -7,12 +7,12 @@ import type { Connection } from "./machine";
 import { ProgramStep } from "./programStep";
 import { type Script, unpack, type Value } from "./script";
 
-/** The inputs of a script, keyed by the variable names that it declares. */
+/** The values of a script's input variables, by variable name. */
 export type Values = Readonly<Record<string, pulumi.Input<Value>>>;
 
 export interface RemoteScriptArgs {
     readonly connection: Connection;
-    /** The script, or a function that builds the compressed stdin from the values. */
+    /** The script to run, or a function that takes `values` and returns the script gzipped and in base64. */
     readonly script: Script | ((values: Readonly<Record<string, Value>>) => string);
     readonly values: Values;
     /** The proxy for the script's downloads. */
@@ -21,15 +21,15 @@ export interface RemoteScriptArgs {
     readonly limitSeconds: number;
     /** An ID of the machine or cluster that the script acts on. When the ID changes, Pulumi replaces this resource. */
     readonly identity?: pulumi.Input<string>;
-    /** Whether a replacement is created before this step is deleted. */
+    /** Whether Pulumi creates the replacement for this resource before deleting the old one. */
     readonly surges?: boolean;
-    /** Skips the script on create, for a step that only checks later changes. */
+    /** Skips the script when the resource is created. Use this for a script that only checks later changes. */
     readonly onCreate?: "nothing";
     /** A resource whose replacement makes this script run again. */
     readonly follows?: pulumi.CustomResource;
     /** Whether the script runs again when its text or values change. */
     readonly onUpdate: "run" | "nothing";
-    /** Runs the script with the argument `delete` when the step is deleted. */
+    /** Runs the script with the argument `delete` when this resource is deleted. */
     readonly onDelete?: "run";
 }
 
@@ -61,9 +61,9 @@ export class RemoteScript extends remote.Command {
             },
             pulumi.mergeOptions(opts, {
                 dependsOn: followed,
-                // Replace the step instead of updating it. After a failed update the Pulumi state would keep the old
-                // values, so reverting the change would not rerun the script. After a failed replacement the step is
-                // missing from the state, so it always reruns.
+                // Replace the resource instead of updating it. After a failed update the Pulumi state would keep the
+                // old values, so reverting the change would not rerun the script. After a failed replacement the
+                // resource is missing from the state, so it always reruns.
                 replaceOnChanges: [
                     ...(replacesOnChange ? ["stdin"] : []),
                     ...(followed.length === 0 ? [] : ["triggers"]),
@@ -77,7 +77,7 @@ export class RemoteScript extends remote.Command {
     }
 
     /**
-     * Whether the step has run with the current script and values. False if Pulumi skipped the step, or if
+     * Whether the current script has run with the current values. False if Pulumi skipped this resource, or if
      * `ignoreChanges` kept an older script or older values.
      */
     async ranAsDescribed(): Promise<boolean> {
@@ -90,9 +90,9 @@ export class RemoteScript extends remote.Command {
 }
 
 /**
- * A resource's ID without its Pulumi dependency, for the `triggers` of a step that lists the resource in `dependsOn`.
- * If `triggers` carried the dependency, Pulumi would delete the step along with the resource, and a preview would print
- * all of the step's inputs.
+ * A resource's ID without its Pulumi dependency, for the `triggers` of a Command that lists the resource in
+ * `dependsOn`. If `triggers` carried the dependency, Pulumi would delete the Command along with the resource, and a
+ * preview would print all of the Command's inputs.
  */
 export function idAsTrigger({ id }: pulumi.CustomResource): pulumi.Output<string> {
     return withoutDependencies(id);
@@ -107,13 +107,14 @@ function stdinOf({ script, values, httpProxy }: RemoteScriptArgs): pulumi.Output
     return pulumi.output(step.values).apply((all) => step.script.pack(all));
 }
 
-/** Waits for a step, and returns false if it failed or was skipped. */
+/** Waits for a RemoteScript to finish, and returns false if it failed or was skipped. */
 export async function succeeds(step: RemoteScript | undefined): Promise<boolean> {
     return typeof (await resolveOutputs(step?.stdout).catch(() => undefined)) === "string";
 }
 
 /**
- * Detects whether Pulumi skipped any step of a component. Pass `transformation` to the component, then call `allRan`.
+ * Detects whether Pulumi skipped any RemoteScript or ProgramStep in a component. Pass `transformation` to the
+ * component, then call `allRan`.
  */
 export function trackSteps(): {
     readonly transformation: pulumi.ResourceTransformation;

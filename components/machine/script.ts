@@ -13,8 +13,8 @@ export const unpack = "base64 --decode | gunzip";
 const sharedParts = join("components", "machine", "parts");
 
 /**
- * A bash script, joined with prelude.sh and the script's parts (function libraries) and stripped of comment lines. Each
- * of these files declares the variables that it requires in lines of the form `: "${NAME:?}"`.
+ * A bash script assembled from prelude.sh, function libraries ("parts") and a main file. Comment lines are removed.
+ * Each of these files declares the variables that it requires in lines of the form `: "${NAME:?}"`.
  */
 export class Script {
     readonly name: string;
@@ -71,7 +71,7 @@ export class Script {
 
     /**
      * Like `render`, but gzipped and in base64, at about a third of the size; see `unpack`. Size matters because Pulumi
-     * stores each step's stdin twice, and rewrites the whole state after every step.
+     * stores each Command resource's stdin twice, and rewrites the whole state after every resource operation.
      */
     pack(values: Readonly<Record<string, Value>>): string {
         this.check(Object.keys(values));
@@ -81,19 +81,22 @@ export class Script {
     }
 }
 
-/** Reads a script by its path in the package, including its comments. */
+/** Reads a script without stripping its comments. `file` is relative to the package root. */
 export function readScript(file: string): string {
     return readFileSync(join(packageRoot, file), "utf8");
 }
 
-/** The path of a function library. For a `file` in x/ or x/parts/, looks in x/parts/, then in `sharedParts`. */
+/**
+ * Finds the function library `part`. Looks first in the `parts` folder that contains `file` or is next to it, then in
+ * `sharedParts`.
+ */
 function partOf(file: string, part: string): string {
     const folder = dirname(file);
     const own = join(basename(folder) === "parts" ? folder : join(folder, "parts"), part);
     return existsSync(join(packageRoot, own)) ? own : join(sharedParts, part);
 }
 
-/** Quotes a text so that bash reads it back byte for byte. Refuses NUL, which bash cannot hold. */
+/** Quotes a string for bash. Throws if it contains a NUL character, which a bash variable cannot store. */
 export function quote(text: string): string {
     if (text.includes("\0")) {
         throw new Error("a value for a script contains a NUL character, which bash cannot hold");

@@ -1,7 +1,7 @@
 /*
- * Lets local Commands call functions of the running program (ADR 32). A Command runs a launcher script, which sends the
- * function's name over a Unix socket and prints the result. The script and the socket are accessible only to the
- * current user, and exist only during `pulumi up`.
+ * Lets `local.Command` resources call functions in the running Pulumi program (ADR 32). A Command runs a launcher
+ * script, which sends the function's name over a Unix socket and prints the result. The script and the socket are
+ * accessible only to the current user, and exist only during `pulumi up`.
  */
 import { createHash } from "node:crypto";
 import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -12,12 +12,15 @@ import { withoutDependencies } from "../../base/withoutDependencies";
 import { quote } from "./script";
 
 /**
- * A function that a Command calls. Its result becomes the Command's stdout. `stop` is aborted if the Command's process
- * exits before the function returns.
+ * A function that a `local.Command` resource calls. Its result becomes the Command's stdout. `stop` is aborted if the
+ * Command's process exits before the function returns.
  */
 type Handler = (stop: AbortController) => Promise<string>;
 
-/** The socket client that a Command runs. The server replies with a one-digit exit code, followed by the output. */
+/**
+ * The socket client that each `local.Command` resource runs. The server replies with a one-digit exit code, followed by
+ * the output.
+ */
 const client = `let reply = "";
 require("node:net").connect(process.argv[1])
   .setEncoding("utf8")
@@ -32,7 +35,7 @@ require("node:net").connect(process.argv[1])
 /** macOS limits the path of a socket to 103 bytes. */
 const longestSocketFolder = 70;
 
-/** A Unix socket server that runs functions on behalf of local Commands. It closes after the last Command is done. */
+/** A Unix socket server that runs functions for `local.Command` resources. It closes when the last one is done. */
 export class StepServer {
     private readonly handlers = new Map<string, Handler>();
     private readonly id: pulumi.Output<string>;
@@ -110,7 +113,10 @@ export class StepServer {
     }
 }
 
-/** Creates the folder for launcher scripts. Checks that no other user controls it, since its name is predictable. */
+/**
+ * Creates the folder for the scripts that connect to the StepServer's socket. The folder's name is predictable, so this
+ * also checks that no other user controls it.
+ */
 export function privateFolder(root: string): string {
     const user = process.geteuid?.() ?? 0;
     const folder = join(root, `pulumi-kubeadm-${user}`);

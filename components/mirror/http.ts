@@ -51,7 +51,8 @@ export function isFound({ status }: HttpResponse): boolean {
 }
 
 /**
- * Returns the body of a URL, or saves it to a file with `--output`. Aborts a transfer that stays below 1 kB/s for 20 s.
+ * Downloads a URL with curl and returns the body. To save it to a file instead, pass `--output` in `flags`. Aborts a
+ * transfer that stays below 1 kB/s for 20 s.
  */
 export function download(url: string, ...flags: readonly string[]): Promise<string> {
     const limits = ["--retry", "3", "--connect-timeout", "10", "--speed-limit", "1000", "--speed-time", "20"];

@@ -27,11 +27,11 @@ export interface NeededImage {
     readonly digest: string | undefined;
     /** The mirror URLs that containerd tries for this image, in order. */
     readonly mirrors: readonly string[];
-    /** The image's name under the `imageRepository` setting, if that setting applies to this image. */
+    /** The name that nodes pull instead of `name`, if the `imageRepository` setting changes it. */
     readonly pulledAs?: string;
 }
 
-/** Whether the machines read files and images from a local folder instead of downloading them. */
+/** Whether the machines read files and images from their own file system instead of downloading them. */
 export function usesFolder(config: ClusterConfig): boolean {
     return platforms[config.platform].bringsMirror === true || config.mirror?.startsWith("file://") === true;
 }

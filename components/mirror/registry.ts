@@ -18,7 +18,7 @@ const accept = `Accept: ${[
     "application/vnd.docker.distribution.manifest.v2+json",
 ].join(", ")}`;
 
-/** The registry mirror for a URL in `registryMirrors`. */
+/** Returns the API root, CA and credentials for a mirror URL from `registryMirrors`. */
 export function registryAt(url: string, { registryCas, registryLogins }: ClusterConfig): Registry {
     const api = new URL(url);
     api.pathname = api.pathname.replace(/\/+$/, "") || "/v2";

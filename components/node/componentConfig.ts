@@ -18,7 +18,7 @@ const kubeletDefaults: Settings = {
     seccompDefault: true,
 };
 
-/** The cluster's KubeletConfiguration: these settings merged over the defaults. */
+/** The cluster's KubeletConfiguration: `settings` merged over the defaults. */
 export function kubeletConfiguration(settings: Settings): string {
     return yamlDocument({
         apiVersion: "kubelet.config.k8s.io/v1beta1",

@@ -79,19 +79,19 @@ export interface NodeContext extends Downloads {
     readonly adminKubeconfig: pulumi.Output<string>;
 }
 
-/** The inputs of the steps that join a machine to the cluster. */
+/** The inputs of the scripts that join a machine to the cluster. */
 export interface JoiningArgs {
     readonly machine: Pick<Machine, "name" | "nodeName" | "address" | "ipv6Address" | "kubeletArgs">;
     readonly role: "control-plane" | "worker";
     /** Taints as "key=value:Effect" or "key:Effect". */
     readonly taints: readonly string[];
-    /** KubeletConfiguration fields that override the cluster's. */
+    /** This node's overrides of the cluster-wide KubeletConfiguration. */
     readonly kubelet: Readonly<Record<string, unknown>>;
     /** The node name, if the user chose one. */
     readonly customName?: string | undefined;
     /** The user's kubelet flags for this node; undefined if there are none. */
     readonly kubeletExtraArgs?: ExtraArgs | undefined;
-    /** containerd settings (TOML) that override the cluster's; may be empty. */
+    /** This node's overrides of the cluster-wide containerd settings, as TOML; may be empty. */
     readonly containerd: string;
     /** The kubelet's serving certificate; omitted if this program does not issue it. */
     readonly serving?: CertificateAndKey;
@@ -103,7 +103,7 @@ export type JoiningContext = Omit<NodeContext, "admin" | "adminKubeconfig" | "or
     readonly pki: Pick<Pki, "ca" | "caCertHash" | "controlPlaneFiles" | "etcdClient">;
 };
 
-/** The inputs of all steps of a node. */
+/** The inputs of all the scripts that set up, update and remove a node. */
 export interface NodeArgs extends JoiningArgs {
     readonly machine: Machine;
     readonly labels: Readonly<Record<string, string>>;

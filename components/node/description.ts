@@ -1,7 +1,7 @@
 /*
- * Exposes node settings as inputs of Pulumi components, so that previews, reviewers and policies can read them. The
- * Commands that apply the settings have secret inputs. Pulumi prints all inputs of a changed component, so each long
- * YAML document, such as the ClusterConfiguration, gets its own component.
+ * Exposes node settings as inputs of Pulumi components, so that previews, reviewers and policies can read them. They
+ * cannot be read from the Command resources that apply them, whose inputs are secret. Pulumi prints all inputs of a
+ * changed component, so each long YAML document, such as the ClusterConfiguration, gets its own component.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { stringify } from "yaml";

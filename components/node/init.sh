@@ -63,8 +63,8 @@ annotate_node() {
 }
 
 # Deletes the stale objects that the snapshot restored:
-# - the other Nodes, which register again when they join (auto scaling nodes stay: a restore does not replace them);
-# - their control plane pods, which would appear to be running;
+# - all Nodes except this one and the auto scaling nodes (the deleted Nodes register again when they rejoin);
+# - the control plane pods of the deleted Nodes, which would appear to be running;
 # - the leader election leases;
 # - the ConfigMap pulumi-kubeadm-state, because the Pulumi state that ran the restore now manages the cluster.
 delete_stale_nodes() {

@@ -61,7 +61,7 @@ export interface Discovery {
 
 const apiVersion = "kubeadm.k8s.io/v1beta4";
 
-// kubeadm needs only seconds on an idle machine. These timeouts allow for slow disks and still stop a hung step.
+// kubeadm needs only seconds on an idle machine. These timeouts allow for slow disks and still end a run that hangs.
 const timeouts = {
     controlPlaneComponentHealthCheck: "6m0s",
     discovery: "5m0s",

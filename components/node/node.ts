@@ -33,7 +33,7 @@ import {
     settleScript,
 } from "./scripts";
 
-/** The arguments of `kubeadm init`. */
+/** The arguments of `Node.initializeCluster`, which runs `kubeadm init`. */
 export interface InitArgs {
     /** The resources that `kubeadm init` waits for, or "exists" if the cluster was already created. */
     readonly after: readonly pulumi.Resource[] | "exists";
@@ -41,7 +41,7 @@ export interface InitArgs {
     readonly snapshotChecksum: string;
 }
 
-/** The Pulumi dependencies of the steps that join a machine to the cluster. */
+/** The Pulumi dependencies of the resources that join a machine to the cluster. */
 export interface JoinArgs {
     /** A marker resource that a snapshot restore deletes. Pulumi then skips draining and removing the old node. */
     readonly removalMarker: pulumi.Resource;
@@ -57,9 +57,9 @@ export interface JoinArgs {
  */
 export class Node extends pulumi.ComponentResource {
     readonly prepared: RemoteScript;
-    /** The step that copies the Secrets encryption keys to a control plane; empty without encryption. */
+    /** The resource that copies the Secrets encryption keys to a control plane; empty without encryption. */
     readonly keys: readonly pulumi.Resource[];
-    /** The step that sets kernel parameters; empty if none are configured. */
+    /** The resources that set kernel parameters; empty if none are configured. */
     private readonly sysctls: readonly pulumi.Resource[];
     /**
      * The last two steps of a node's update: `settled` applies the configuration, and `member` waits until the node is
@@ -115,8 +115,8 @@ export class Node extends pulumi.ComponentResource {
     }
 
     /**
-     * Declares the steps that create the bootstrap token, join the node, reconcile its configuration and wait until it
-     * is Ready. Returns the step that joins it.
+     * Declares the resources that create the bootstrap token, join the node, reconcile its configuration and wait until
+     * it is Ready. Returns the resource that runs `kubeadm join`.
      */
     join({ removalMarker, dependsOn, settlesAfter }: JoinArgs): RemoteScript {
         const token = new random.RandomPassword(
@@ -124,9 +124,10 @@ export class Node extends pulumi.ComponentResource {
             { length: 22, special: false, upper: false, keepers: { machine: this.args.machine.identity } },
             { parent: this },
         ).result;
-        // With stacked etcd, prepare the machine before creating its token: a control plane that has a token but never
-        // joins blocks the others. The step below creates the token, and drains the node on delete. It also depends on
-        // the sysctls, so that they are set before the first pod starts and reverted only after the drain.
+        // With stacked etcd, prepare the machine before creating its bootstrap token: a control plane that has a token
+        // but never joins keeps the others from joining. Creating `admitted` creates the token, and deleting it drains
+        // the node. It depends on the sysctls, so that they are set before the first pod starts and reverted only after
+        // the drain.
         const preparation = hasEtcd(this.args) ? [this.prepared] : [];
         const admitted = new RemoteScript(
             `${this.name}-admit`,
@@ -186,7 +187,7 @@ export class Node extends pulumi.ComponentResource {
     }
 
     /**
-     * Makes this control plane encrypt Secrets with the newest key. It first waits for the steps in `after`, which
+     * Makes this control plane encrypt Secrets with the newest key. It first waits for the resources in `after`, which
      * distribute that key to all API servers.
      */
     encrypt(after: readonly pulumi.Resource[]): RemoteScript[] {

@@ -25,16 +25,16 @@ main() {
   api_server_uses_file || return 0
   phase "waiting for the API server, which reloads keys once a minute"
   wait_for 300 "the API server to load the keys" api_server_loaded_file ||
-    fail "the API server has not loaded the keys: ${LAST_SEEN:-it still uses the old ones}" "the API server is not running, or cannot read $FILE" \
+    fail "the API server has not loaded the encryption keys: ${LAST_SEEN:-it still uses the old ones}" "the API server is not running, or cannot read $FILE" \
       "see the API server's log, or replace this machine, then run \`pulumi up\` again"
 }
 
-# refuse_other_keys COUNT: fails if one of the machine's keys would be overwritten.
+# refuse_other_keys COUNT: fails if the machine's encryption keys (versions 1 to COUNT) differ from those in KEYS.
 refuse_other_keys() {
   local version
   for ((version = 1; version <= $1; version++)); do
     [[ $(<"$FILE") == *"$(provider "$version")"* ]] ||
-      fail "the machine has a different key of version $version, and Secrets may be encrypted with it" \
+      fail "the machine has a different encryption key for version $version, and Secrets may be encrypted with it" \
         "$FILE was edited, or another Pulumi state wrote it" "use the Pulumi state that wrote the key; if no Secret needs it, delete the file"
   done
 }
@@ -59,13 +59,15 @@ provider() {
   fi
 }
 
-# Whether a running API server already uses the file. If not, it reads the file when it next starts.
+# Whether a running API server already uses the EncryptionConfiguration file. If not, it reads the file when it next
+# starts.
 api_server_uses_file() {
   [[ -e /etc/kubernetes/pulumi-kubeadm/member ]] &&
     grep --quiet --no-messages --fixed-strings "$FILE" /etc/kubernetes/manifests/kube-apiserver.yaml
 }
 
-# Whether the API server has loaded the current file. Pauses after a failure, because the /metrics response is large.
+# Whether the API server has loaded the current EncryptionConfiguration. If not, pauses before the next check, because
+# each check downloads the large /metrics response.
 api_server_loaded_file() {
   local sum
   sum=$(sha256sum <"$FILE")

@@ -30,12 +30,12 @@ main() {
   record_managed_files "${own[@]}"
 }
 
-# if_included FUNCTION: calls the function if its optional library is included in this script.
+# if_included FUNCTION: calls FUNCTION if it is defined. Some function libraries are included only when needed.
 if_included() {
   if declare -F "$1" >/dev/null; then "$1"; fi
 }
 
-# record_managed_files FILE...: records checksums of these files and all others that this step writes, for drift
+# record_managed_files FILE...: records checksums of these files and all others that this script writes, for drift
 # detection.
 record_managed_files() {
   local path files=("$@" /etc/containerd/config.toml /etc/systemd/system/{containerd,kubelet}.service "$kubelet_config")

@@ -135,7 +135,6 @@ export function initValues(args: NodeArgs, snapshotChecksum: string): Values {
     };
 }
 
-/** Variables for admit.sh. */
 export function admitValues(args: NodeArgs, token: pulumi.Output<string>): Values {
     const { machine, context } = args;
     return {
@@ -165,7 +164,6 @@ export function discovery(
     }));
 }
 
-/** Variables for join.sh. */
 export function joinValues(args: JoiningArgs, token: pulumi.Output<string>): Values {
     const { machine, role, context } = args;
     const config = pulumi
@@ -182,7 +180,6 @@ export function joinValues(args: JoiningArgs, token: pulumi.Output<string>): Val
     };
 }
 
-/** Variables for drain.sh. */
 export function drainValues({ machine, context }: NodeArgs): Values {
     const { adminKubeconfig: KUBECONFIG_TEXT } = context;
     return { NODE: nodeNameOf(machine), POOL: machine.pool, KUBECONFIG_TEXT, ...versions(context) };
@@ -203,7 +200,6 @@ function versions({ clusterConfiguration }: NodeContext): Values {
     return { KUBERNETES_VERSION: clusterConfiguration.kubernetesVersion, CONTAINERD_VERSION: software.containerd };
 }
 
-/** Variables for settle.sh. */
 export function settleValues(args: NodeArgs): Values {
     const { machine, role, containerd, context } = args;
     const common = {
@@ -223,7 +219,7 @@ export function settleValues(args: NodeArgs): Values {
         ...fileValues(args),
     };
     // A worker reads its configuration from the cluster. CONFIG is passed only so that a changed KubeletConfiguration
-    // reruns this step.
+    // reruns settle.sh.
     return role === "worker" ? { ...common, CONFIG: context.kubelet } : { ...common, ...controlPlaneValues(args) };
 }
 
@@ -241,7 +237,6 @@ function controlPlaneValues(args: NodeArgs): Values {
     };
 }
 
-/** Variables for membership.sh. */
 export function membershipValues({ machine, labels, taints, context }: NodeArgs, token: pulumi.Output<string>): Values {
     return {
         NODE: nodeNameOf(machine),

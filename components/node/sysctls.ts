@@ -32,9 +32,9 @@ export function sysctlScripts(sysctls: Sysctls): SysctlScript[] {
 }
 
 /**
- * A step that sets kernel parameters on a machine, and reverts them when `sysctls` is unset or the machine leaves the
- * cluster. Returns no step if there are no parameters. Nothing is reverted on a machine that is being deleted: the
- * machine may be a container, where reverting would affect all containers on the same kernel.
+ * Declares the resources that set kernel parameters on a machine, and revert them when `sysctls` is unset or the
+ * machine leaves the cluster. Returns an empty list if there are no parameters. Nothing is reverted on a machine that
+ * is being deleted: the machine may be a container, where reverting would affect all containers on the same kernel.
  */
 export function sysctlStep(
     name: string,

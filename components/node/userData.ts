@@ -84,7 +84,7 @@ function followingScript(script: string): string {
 }
 
 /**
- * The user data for a pool of this cluster. Its instances run the same scripts as machines that are set up over SSH.
+ * The EC2 user data for an auto scaling pool. Its instances run the same scripts as machines that are set up over SSH.
  */
 export function userDataOf(pool: SelfJoiningPool, context: JoiningContext): pulumi.Output<string> {
     const node = instanceJoinArgs(pool, context);

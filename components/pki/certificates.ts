@@ -8,7 +8,7 @@ import type { KeyAlgorithm } from "./versions";
 export interface Authority {
     readonly commonName: string;
     readonly file: string;
-    /** The name of this CA's field in the config key `pki`. */
+    /** The field under `pki` in the stack configuration where a user can supply this CA. */
     readonly field: string;
 }
 
@@ -41,7 +41,7 @@ export interface Leaf {
     readonly commonName: pulumi.Input<string>;
     readonly organization?: string;
     readonly dnsNames?: readonly pulumi.Input<string>[];
-    /** IP addresses in addition to the machine's. */
+    /** Extra IP SANs, besides the machine's own address. */
     readonly ipAddresses?: readonly string[];
     /** The extended key usages: server authentication, client authentication, or both. */
     readonly uses: readonly ("server_auth" | "client_auth")[];
@@ -95,7 +95,10 @@ export function etcdCertificates(renewBeforeDays: number) {
     return { member, client };
 }
 
-/** The serving certificate of a kubelet, valid for the node's name. `issue` adds the node's IP address. */
+/**
+ * The serving certificate of a kubelet, valid for the node's name. The function `issue` in pki.ts adds the node's IP
+ * address.
+ */
 export function kubeletCertificate(node: pulumi.Output<string>, renewBeforeDays: number): Leaf {
     return {
         commonName: node,

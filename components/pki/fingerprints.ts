@@ -7,8 +7,8 @@ import type { Rotation } from "../../config/values/rotation";
 import { trustedVersions, versioned } from "./versions";
 
 /**
- * The CA keys and other secrets that only a rotation replaces. Each entry maps a Pulumi resource's name suffix
- * to the property that is hashed to detect a change.
+ * The CA keys and other secrets that must not change, except in a key rotation. Maps the name suffix of each secret's
+ * Pulumi resource to one of that resource's outputs. The output is hashed to detect changes.
  */
 export const permanentKeys = {
     "kubernetes-key": "publicKeyPem",
@@ -43,7 +43,7 @@ export function fingerprint(key: string): string {
     return createHash("sha256").update(key).digest("hex").slice(0, 16);
 }
 
-/** The error message for CA keys, or other `permanentKeys`, that are missing or would be replaced. */
+/** The error message shown when a secret in `permanentKeys`, such as a CA key, is missing or would be replaced. */
 export function lostKeysProblem(names: readonly string[]): string {
     return (
         `the running cluster needs its original ${names.join(", ")}, but that key material is missing from the Pulumi state or would be replaced by this \`pulumi up\`; ` +

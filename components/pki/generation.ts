@@ -101,7 +101,10 @@ export class Generation {
         return pulumi.all(this.saved.map(({ urn }) => urn)).apply(() => text);
     }
 
-    /** Returns `secret` once the key's fingerprint is verified, so that a regenerated key never reaches a machine. */
+    /**
+     * Returns `secret`, but only after checking that the key named `key` still has its expected fingerprint. This keeps
+     * an accidentally regenerated key from reaching a machine.
+     */
     private verified(key: string, covered: pulumi.Output<string>, secret = covered): pulumi.Output<string> {
         const name = versioned(key, this.args.version);
         this.fingerprints[name] = verifiedFingerprint(name, covered, this.args.expected[name]);

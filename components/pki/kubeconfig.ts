@@ -6,7 +6,7 @@ export interface KubeconfigArgs {
     readonly clusterName: string;
     /** URL of the API server: `https://host:port`. */
     readonly server: string;
-    /** The user's name within the file. @default "kubernetes-admin" */
+    /** The name of the kubeconfig's user entry. @default "kubernetes-admin" */
     readonly user?: string;
     /** The context's default namespace. @default none */
     readonly namespace?: string | undefined;

@@ -43,7 +43,7 @@ export interface PkiArgs {
      * @default one generated set of keys
      */
     readonly plan?: KeyPlan | undefined;
-    /** @default 0 */
+    /** The version of the newest encryption key for Secrets; 0 means no encryption. @default 0 */
     readonly encryptionKeyVersion?: number | undefined;
 }
 
@@ -63,7 +63,10 @@ export class Pki extends pulumi.ComponentResource {
     readonly etcdClient?: CertificateAndKey;
     /** The client certificate with which this program's scripts call external etcd. */
     readonly etcdSteps?: CertificateAndKey;
-    /** The seed from which the encryption keys are derived. Secret; it is never copied to a machine. */
+    /**
+     * The seed from which the encryption keys for Secrets and etcd snapshots are derived. Secret; it is never copied to
+     * a machine.
+     */
     readonly encryptionSeed: pulumi.Output<string>;
     /** The keys that encrypt Secrets, from version 1 upwards. Secret. */
     readonly encryptionKeys: pulumi.Output<string[]>;
@@ -148,8 +151,8 @@ function declareGenerations(
 }
 
 /**
- * Saves the progress of the key rotation, if any, in the Pulumi state. Returns the Secrets encryption keys, and a
- * function `recorded` that makes an output resolve only after the progress is saved.
+ * Saves the progress of the key rotation, if any, in the Pulumi state. In the result, `keys` holds the encryption keys
+ * for Secrets, and `recorded(output)` delays an output until the progress is saved.
  */
 function declareHistory(
     name: string,

@@ -5,7 +5,7 @@ import { phases, type Rotation } from "../../config/values/rotation";
 
 export type KeyAlgorithm = NonNullable<ClusterConfig["keyAlgorithm"]>;
 
-/** The key algorithm and user-supplied keys with which one generation of the cluster's PKI was created. Secret. */
+/** The inputs for creating one set of cluster keys: the key algorithm and any user-supplied keys. Secret. */
 export interface GenerationSource {
     readonly algorithm: KeyAlgorithm;
     readonly given: GivenPki;
@@ -13,7 +13,7 @@ export interface GenerationSource {
 
 export const defaultSource: GenerationSource = { algorithm: "ECDSA-P256", given: {} };
 
-/** The state of a cluster that has its original keys. */
+/** The key rotation state of a cluster whose keys have never been rotated. */
 export const neverRotated: Rotation = { version: 1, phase: "finish" };
 
 /** A phase of a key rotation. `count` is how many times the cluster has changed phase so far. */
@@ -36,7 +36,10 @@ export interface RotationRecord {
     readonly snapshotKeys: readonly string[];
 }
 
-/** Describes a cluster's PKI generations and key rotation, either as saved in the Pulumi state or as planned. */
+/**
+ * The key settings of each PKI version and the progress of the key rotation. Used for both the saved and the desired
+ * state.
+ */
 export interface KeyPlan {
     readonly sources: ReadonlyMap<number, GenerationSource>;
     /** Undefined if no rotation was ever started. */

@@ -14,14 +14,14 @@ export interface KeepalivedConfigArgs {
      * down. @default false
      */
     readonly hasIngress?: boolean;
-    /** VRRP password of eight letters and digits, the most that the protocol allows. */
+    /** The VRRP password: eight alphanumeric characters. VRRP does not support longer passwords. */
     readonly password: string;
 }
 
 /**
  * Renders keepalived.conf for one machine; share-address.sh adds the definition of `$interface`. The virtual IP moves
- * only from an unhealthy machine to a healthy one. If none is healthy, one still holds the IP, so that connections fail
- * fast.
+ * only from an unhealthy machine to a healthy one. If all machines are unhealthy, the IP stays assigned to one of them,
+ * so that connections fail fast instead of timing out.
  */
 export function keepalivedConfig({
     virtualAddress,

@@ -29,8 +29,8 @@ export interface CredentialProvider {
     /** Name of the plugin's binary, as used in `downloads` and `config`. */
     readonly name: string;
     /**
-     * The plugin's downloads, one line each, for the shell scripts. The fields are name, architecture, path, checksum
-     * ("-" if not pinned) and checksum file.
+     * Where to download the plugin, one entry per architecture: "NAME ARCHITECTURE PATH SHA256 CHECKSUM_FILE". SHA256
+     * is "-" if the checksum is not pinned.
      */
     readonly downloads: readonly string[];
     /** A CredentialProviderConfig, as YAML. */
@@ -61,9 +61,9 @@ export interface SelfJoiningPool {
 export interface MachineRecords {
     /** On platform `local`: each `workerPools` node's IP address, as an offset in the subnet (40 for 172.30.0.40). */
     readonly hosts: Readonly<Record<string, number>>;
-    /** How many times the config key `replace` has replaced each machine, by name. A missing entry means 0. */
+    /** How many times the user has replaced each machine with the config key `replace`. A missing entry means 0. */
     readonly generations: Readonly<Record<string, number>>;
-    /** On the `hosts` platform: each machine's address, host key and `identity` field from when it was added. */
+    /** On the `hosts` platform: the `address`, `hostKey` and `identity` that each machine was first added with. */
     readonly machines?: Readonly<Record<string, string>>;
     /** On the `hosts` platform: the machines that were already part of the cluster when it was adopted. */
     readonly adopted?: readonly string[];
@@ -84,14 +84,14 @@ export interface Platform {
     /** Machines that run HAProxy; empty if the platform has its own load balancer or needs none. */
     readonly loadBalancers: readonly Machine[];
     /**
-     * Called with the Pulumi resources that install HAProxy. The platform waits for them, so that it never replaces
-     * both load balancers at once.
+     * Called with the Pulumi resources that install HAProxy. The platform waits for them, so that redundant load
+     * balancers are replaced one at a time.
      */
     readonly whenBalancing?: (balancers: readonly pulumi.Resource[]) => void;
     readonly endpoint: pulumi.Output<Endpoint>;
-    /** Undefined if ingress is off, or if the user provides the load balancer. */
+    /** Where clients reach the ingress. Undefined if ingress is off or the user provides the load balancer. */
     readonly ingress?: pulumi.Output<IngressEndpoint> | undefined;
-    /** Resources that must exist before a machine can reach the endpoint. */
+    /** Resources that must exist before a machine can reach the control plane endpoint. */
     readonly wayToEndpoint: readonly pulumi.Resource[];
     /** The keepalived resources that nodes must wait for before they use the virtual IP, if any. */
     readonly movingEndpoint?: readonly pulumi.Resource[];
@@ -106,7 +106,7 @@ export interface Platform {
     readonly apiServerExtraArgs: Readonly<Record<string, string>>;
     /** The SSH private key for all machines, in OpenSSH format. Secret. */
     readonly loginKey: pulumi.Output<string>;
-    /** The SSH private key for the admin machine, if it differs from `loginKey`. Secret. */
+    /** The SSH private key for the machine that runs kubectl, if it differs from `loginKey`. Secret. */
     readonly adminKey?: pulumi.Output<string>;
     /** The host keys of all machines, as lines of a known_hosts file. */
     readonly knownHosts: pulumi.Output<string>;

@@ -25,7 +25,10 @@ export interface PlatformDefinition extends PlatformTraits {
      * `before` keep their offsets.
      */
     readonly assignHosts: (nodes: readonly string[], before: MachineRecords["hosts"]) => MachineRecords["hosts"];
-    /** Whether each machine comes with a local mirror directory that holds all required software. @default false */
+    /**
+     * Whether the required files and images are already in a directory on each machine, so that the machines download
+     * nothing. @default false
+     */
     readonly bringsMirror?: boolean;
     /** The extra software that a mirror must hold for this platform. @default none */
     readonly software?: (config: ClusterConfig) => PlatformSoftware;
@@ -51,7 +54,10 @@ export interface PlatformSoftware {
 
 /** Machine settings that are saved in the stack output `facts`, so that the next `pulumi up` can detect changes. */
 export interface PlatformFacts {
-    /** The address, host key and `identity` field of each machine, if the configuration lists the machines. */
+    /**
+     * On platform `hosts`: the address, SSH host key and `identity` of each machine. `identity` is a user-supplied
+     * string that changes when the server is rebuilt.
+     */
     readonly machines?: Readonly<Record<string, string>>;
     /** The size of each machine that the platform creates. */
     readonly sizes?: Readonly<Record<string, string>>;
@@ -70,7 +76,10 @@ export interface PlatformChanges {
     readonly operatorKeys?: readonly string[];
     /** Changed config keys that cause the load balancer to be replaced. */
     readonly balancerKeys?: readonly string[];
-    /** Advice in the error that rejects a changed `controlPlaneEndpoint`. The default suggests a second stack. */
+    /**
+     * The advice to show when a change to `controlPlaneEndpoint` is rejected. By default, the user is told to revert
+     * the change or move the workloads to a new stack.
+     */
     readonly endpointAdvice?: string;
     /** What the changed settings do to machines that are updated in place rather than replaced. */
     readonly effects?: readonly Effect[];

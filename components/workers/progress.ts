@@ -13,8 +13,8 @@ const lockedPrefix = "locked ";
 const entriesPerPatch = 500;
 
 /**
- * Runs `work` while holding the pool's rollout lock, a file lock on the admin machine. `work` receives the pool's
- * progress, which is stored in the ConfigMap pulumi-kubeadm-rollout.
+ * Runs `work` while holding the pool's rollout lock, a file lock on the machine that runs kubectl. `work` receives the
+ * pool's progress, which is stored in the ConfigMap pulumi-kubeadm-rollout.
  */
 export async function withProgress(
     pool: string,

@@ -41,7 +41,7 @@ export class Rollout {
     constructor(private readonly args: RolloutArgs) {
         this.tasks = args.workers.flatMap(({ desired, ...worker }) => {
             if (desired === undefined) {
-                this.failures.set(worker.name, "skipped, because its prepare, admit or join step did not succeed");
+                this.failures.set(worker.name, "skipped, because this worker did not join the cluster");
                 return [];
             }
             const action = actionFor(desired, args.records.get(worker.name), worker.isKnown);
@@ -81,7 +81,7 @@ export class Rollout {
     }
 
     /**
-     * Updates `maxUnavailable` workers at a time, starting with those that an earlier rollout left disrupted. Stops at
+     * Updates `maxUnavailable` workers at a time, starting with those whose previous update did not finish. Stops at
      * the first failure, because the same change would probably break the other workers too.
      */
     private async disruptInTurn(): Promise<void> {

@@ -11,7 +11,10 @@ export interface WorkerRecord extends Revision {
  * next rollout sees a mismatch and updates the worker, even if the user has reverted the configuration.
  */
 export const pending = "pending";
-/** A placeholder for a worker's checksum, recorded while the worker may be drained or partly reconfigured. */
+/**
+ * Replaces a worker's checksum in the rollout ConfigMap during an update, to show that the worker might be drained or
+ * only partly reconfigured.
+ */
 export const disrupted = "disrupted";
 
 /**

@@ -1,8 +1,8 @@
 /*
- * A worker's Commands `admit` (creates its bootstrap token) and `join` call scripts that are stored on the machines.
- * This keeps the Commands' inputs small, and independent of the settings and of this package's version. Keep the
- * scripts' paths and variables backward compatible: deleting an `admit` Command runs the command line saved in Pulumi's
- * state.
+ * Each worker has two Pulumi Command resources: `admit` creates a bootstrap token, and `join` runs `kubeadm join`. Both
+ * call scripts that are stored on the machines. This keeps the Commands' inputs small, and independent of the settings
+ * and of this package's version. Keep the scripts' paths and variables backward compatible: deleting an `admit` Command
+ * runs the command line saved in Pulumi's state.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { withoutDependencies } from "../../base/withoutDependencies";
@@ -22,8 +22,8 @@ const joinPath = "/var/lib/pulumi-kubeadm/steps/join";
 type Call = Pick<RemoteScriptArgs, "connection" | "script" | "values">;
 
 /**
- * Stores admit.sh on the admin machine. The embedded kubeconfig omits the client key, which is passed in each time the
- * script runs.
+ * Stores admit.sh, which creates bootstrap tokens, on the machine that runs kubectl. The embedded kubeconfig omits the
+ * client key, which is passed in each time the script runs.
  */
 export function storeAdmit(name: string, context: NodeContext, opts: pulumi.CustomResourceOptions): RemoteScript {
     const { admin, adminKubeconfig } = context;
@@ -47,7 +47,7 @@ export function storeAdmit(name: string, context: NodeContext, opts: pulumi.Cust
 
 /**
  * Builds the command that runs the stored admit.sh. The command first waits for the script to exist, because the same
- * `pulumi up` may be replacing the admin machine.
+ * `pulumi up` may be replacing the machine that stores it.
  */
 export function admitCall(args: NodeArgs, token: pulumi.Output<string>): Call {
     const values = Object.entries(admitValues(args, token)).filter(([name]) => name !== "KUBECONFIG_TEXT");

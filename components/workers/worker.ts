@@ -19,7 +19,7 @@ import { membershipRun, prepareRun, reconfigureRuns, sysctlRuns } from "./worker
 /** What all workers of a cluster share during one `pulumi up`. */
 export interface WorkerRuntime {
     readonly server: StepServer;
-    /** Limits how many workers are configured concurrently, and so the number of SSH connections. */
+    /** Limits how many workers are configured concurrently, which caps the number of SSH connections. */
     readonly slots: LimitFunction;
     /** Names of the nodes that existed after the last completed `pulumi up`. */
     readonly knownNodes: readonly string[];
@@ -52,8 +52,8 @@ export class Worker {
             {
                 server: runtime.server,
                 triggers: [machine.identity],
-                // This timestamp changes on every `pulumi up` until one succeeds with this machine in the cluster. Each
-                // change reruns `prepare`, so a failed join is retried with the current settings.
+                // This timestamp changes on every `pulumi up` until the machine has joined and an update has succeeded.
+                // Each change reruns `prepare`, so a failed join is retried with the current settings.
                 stdin: admission.since,
                 reads: [this.identity, machine.connection, machine.address, context.endpoint],
                 run: (signal) => runtime.slots(() => this.prepare(signal)).then(() => ""),

@@ -28,7 +28,7 @@ interface CommandIds {
     readonly join: string;
 }
 
-/** The workers of one pool, and the rollout that changes them (ADR 32). */
+/** The workers of one pool, and the rolling update that reconfigures them (ADR 32). */
 export class WorkerPool extends pulumi.ComponentResource {
     readonly workers: readonly Worker[];
     /** The resource that runs `kubeadm join` on each worker, by worker name. Empty until `join()` is called. */
@@ -62,9 +62,9 @@ export class WorkerPool extends pulumi.ComponentResource {
             {
                 server: this.args.server,
                 stdin: revisions.apply((all) => formatRevisions(new Map(Object.entries(all)))),
-                // Wait for the joins through `ids`: with `dependsOn`, one failed join would skip the whole rollout. The
-                // trigger imitates a resource ID (a name plus 8 hex digits), because `npm run review` ignores those
-                // digits.
+                // Using `ids` as an input makes the rollout wait for the workers to join. With `dependsOn`, one failed
+                // join would skip the whole rollout. The trigger is formatted like a resource ID (a name plus 8 hex
+                // digits), so that `npm run review` ignores the checksum.
                 triggers: [pulumi.output(ids).apply((all) => `${this.name}-rollout${checksum(all).slice(0, 8)}`)],
                 run: async (signal) => {
                     await this.rollOut(await ids, await resolveKnown(revisions), signal);

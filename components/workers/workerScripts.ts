@@ -10,7 +10,10 @@ import { drainValues, membershipValues, podNetworkValues, prepareValues, settleV
 import { sysctlScripts } from "../node/sysctls";
 import type { Revision } from "./revisions";
 
-/** Checks the machine and installs the node software. On a running node, the software is only downloaded. */
+/**
+ * Checks the machine and installs the node software. On a running node, the software is downloaded but not installed
+ * yet.
+ */
 export function prepareRun(args: NodeArgs): RemoteRun {
     const values = { ...prepareValues(args), ...podNetworkValues(args) };
     return { ...onMachine(args), script: prepareScript(args), values, limitSeconds: 900 };
@@ -41,8 +44,9 @@ export function membershipRun(args: NodeArgs, token: pulumi.Output<string>): Rem
 }
 
 /**
- * Checksums of the scripts above and their variables. They leave out the machine's name and address, so they are known
- * in a preview and equal for workers with the same settings. They are HMACs because the variables include passwords.
+ * Checksums of a worker's setup scripts and their variables. The checksums leave out the machine's name and address, so
+ * they are known in a preview and equal for workers with the same settings. They are HMACs because the variables
+ * include passwords.
  */
 export function revisionOf(worker: NodeArgs): pulumi.Output<Revision> {
     const none = pulumi.output("");

@@ -7,7 +7,7 @@ export const publicAddonKeys = ["charts", "manifests", "traefik"] as const;
 
 export function secretInPublicKey(key: (typeof publicAddonKeys)[number]): string {
     const advice = key === "traefik" ? "use plain values" : "move the secret to addonSecrets (docs/charts.md#secrets)";
-    return `${key}: contains a secret, but previews and the state show this key in plain text; ${advice}`;
+    return `${key}: contains a secret, but this key's value appears in plain text in previews and the state; ${advice}`;
 }
 
 /** Checks the names and the order of `manifests` and `charts`, and their secrets. */

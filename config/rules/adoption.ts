@@ -11,5 +11,5 @@ export function adoptionRules(config: ClusterConfig): string[] {
     const actions = { restoreFrom: config.restoreFrom, rotation: config.rotation, replace: config.replace[0] };
     return Object.entries(config.adoption === "observe" ? actions : {})
         .filter(([, value]) => value !== undefined)
-        .map(([key]) => `${key}: is not possible with adoption: observe; remove it until you set adoption: manage`);
+        .map(([key]) => `${key}: cannot be used with adoption: observe; remove it until you set adoption: manage`);
 }

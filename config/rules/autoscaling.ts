@@ -22,7 +22,7 @@ function problems(key: string, { autoscaling, labels }: WorkerPool, platform: st
         ...(max === 0 ? [`${key}: autoscaling: max: 0 allows no instances; use 1 or more, or remove the pool`] : []),
         ...(min > max ? [`${key}: autoscaling: min ${min} is more than max ${max}`] : []),
         // Reject labels in Kubernetes' reserved domains. This includes topology labels, because each instance sets its
-        // own.
+        // topology labels automatically.
         ...Object.keys(labels)
             .filter(isReservedLabel)
             .map(

@@ -87,5 +87,5 @@ export function needs([field, value]: readonly [string, string], needed: string)
     return (fields) =>
         (fields.value(field) === value || fields.list(field).includes(value)) &&
         !fields.has(needed) &&
-        `${field}: ${value} needs a value for ${needed}`;
+        `${field}: ${value} requires you to also set ${needed}`;
 }

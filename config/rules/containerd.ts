@@ -66,8 +66,8 @@ const plugins = [
 const own: Readonly<Record<string, string>> = {
     version: "is always 3 and is set automatically; leave it out",
     imports: "is set automatically; put your settings directly in this TOML instead of importing files",
-    root: "is the directory in which nodes expect container data; leave it out",
-    state: "is the directory in which nodes expect runtime state; leave it out",
+    root: "cannot be changed, since nodes rely on the default data directory; leave it out",
+    state: "cannot be changed, since nodes rely on the default state directory; leave it out",
     grpc: 'is deprecated; use plugins."io.containerd.server.v1.grpc"',
     metrics: 'is deprecated; use plugins."io.containerd.server.v1.metrics"',
     ttrpc: 'is deprecated; use plugins."io.containerd.server.v1.ttrpc"',
@@ -131,7 +131,7 @@ function problems(key: string, text: string, required: Readonly<Record<string, u
     }
 }
 
-/** Reports unknown names, which containerd would silently ignore. */
+/** Reports unknown TOML keys or plugin names, which containerd would silently ignore. */
 function unknown(names: readonly string[], known: readonly string[], what: string): string[] {
     return names
         .filter((name) => !known.includes(name))

@@ -21,7 +21,7 @@ export function customNameRules(config: ClusterConfig, platform: PlatformTraits)
         const subject = `nodes: ${machine}: name: ${JSON.stringify(name)}`;
         if (platform.surges) {
             return [
-                `${subject} cannot be used on platform ${config.platform}, where a node and its replacement briefly coexist and so need generated names; leave it out`,
+                `${subject} cannot be used on platform ${config.platform}, which generates node names so that a node and its replacement can coexist; leave it out`,
             ];
         }
         if (!isDnsSubdomain(name) || name.length > lengthLimit) {
@@ -30,7 +30,7 @@ export function customNameRules(config: ClusterConfig, platform: PlatformTraits)
             ];
         }
         const owner = machines.includes(name) ? name : machines.find((other) => names[other] === name);
-        return owner === machine ? [] : [`${subject} already names the machine ${owner ?? name}; use a unique name`];
+        return owner === machine ? [] : [`${subject} is already used by machine ${owner ?? name}; use a unique name`];
     });
 }
 

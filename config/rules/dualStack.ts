@@ -58,7 +58,7 @@ function subnetProblem(config: ClusterConfig, key: SubnetKey, platform: Platform
         return undefined;
     }
     if (!IPv6.isValidCIDR(cidr) || cidr.includes("%")) {
-        return `"${cidr}" is not one IPv6 CIDR; use a pair like ${ipv4Part(config[key])},${examples[key]}`;
+        return `"${cidr}" is not a single IPv6 CIDR; use a pair like ${ipv4Part(config[key])},${examples[key]}`;
     }
     const [address, prefix] = IPv6.parseCIDR(cidr);
     if (unusableRanges.includes(address.range())) {
@@ -66,7 +66,7 @@ function subnetProblem(config: ClusterConfig, key: SubnetKey, platform: Platform
     }
     const network = `${IPv6.networkAddressFromCIDR(cidr).toRFC5952String()}/${prefix}`;
     if (network !== `${address.toRFC5952String()}/${prefix}`) {
-        return `"${cidr}" is not the first address of its network; write ${network}`;
+        return `"${cidr}" has host bits set; write ${network}`;
     }
     if (key === "serviceSubnet") {
         return prefix < 108 || prefix > 124 ? `${cidr} is a /${prefix}; use a /108 to a /124` : undefined;

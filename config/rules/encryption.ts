@@ -18,7 +18,7 @@ export function encryptionRules({ encryptionKeyVersion: version = 0, apiServerEx
         .filter(([flag, value]) => version > 0 && apiServerExtraArgs[flag] !== value)
         .map(
             ([flag]) =>
-                `apiServerExtraArgs: ${flag} is set automatically with encryptionKeyVersion ${version}; ` +
+                `apiServerExtraArgs: ${flag} is set automatically when encryptionKeyVersion is ${version}; ` +
                 "leave it out, or set encryptionKeyVersion to 0 and bring your own keys",
         );
 }

@@ -14,7 +14,7 @@ import { flagValueProblem } from "./flagValues";
 import { nodeMaskProblem } from "./nodeMask";
 import { imagesIn, mountPathsIn, patchesOf } from "./patchContents";
 
-/** Advice for flags that Kubernetes removed in minor version `since`. */
+/** Flags that Kubernetes has removed. `since` is the first minor version without the flag; `instead` is the advice. */
 const removedFlags: readonly { key: ExtraArgsKey; flag: RegExp; since: number; instead: string }[] = [
     {
         key: "apiServerExtraArgs",

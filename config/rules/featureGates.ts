@@ -9,7 +9,7 @@ type Gates = Readonly<Record<string, Json>>;
 /** Selects the list of known feature gates to validate against. */
 export interface GateScope {
     readonly version: string;
-    /** Use "etcdGates" for etcd. @default "gates", the feature gates of Kubernetes */
+    /** Which feature gates are valid: those of Kubernetes ("gates") or etcd ("etcdGates"). @default "gates" */
     readonly table?: "gates" | "etcdGates";
     /**
      * Whether the component emulates an older version (`--emulated-version`), which changes the gates' defaults.

@@ -21,14 +21,14 @@ const managedKubeletFields: Readonly<Record<string, string>> = {
     clusterDomain: "is controlled by the key dnsDomain; set that key instead",
     containerRuntimeEndpoint: "is set automatically to the containerd socket; leave it out",
     failCgroupV1: "is controlled by the key allowCgroupV1; set that key instead",
-    healthzPort: "is fixed, since kubeadm checks kubelet health on the default port; leave it out",
+    healthzPort: "cannot change: kubeadm checks kubelet health on the default port; leave it out",
     kind: "is set automatically; leave it out",
-    port: "is fixed, since firewall rules and health checks use the default port; leave it out",
+    port: "cannot change: firewall rules and health checks use the default port; leave it out",
     registerNode: "must stay true for nodes to join; leave it out",
     registerWithTaints: "cannot be set here; set controlPlaneTaints, workerTaints or the taints of a pool",
     serverTLSBootstrap:
         "makes kubelets wait for certificates that nothing approves, so logs and exec fail on every node; leave it out",
-    staticPodPath: "is fixed, since kubeadm writes its manifests to the default folder; leave it out",
+    staticPodPath: "cannot change: kubeadm writes its manifests to the default folder; leave it out",
 };
 
 /** KubeProxyConfiguration fields that the user must not set. Nested fields are written with dots. */

@@ -52,7 +52,7 @@ function oidcProblems(flags: ExtraArgs): string[] {
         return [`${oidc} and authentication-config are mutually exclusive; keep one of them`];
     }
     const missing = ["oidc-issuer-url", "oidc-client-id"].filter((flag) => !isSet(flags, flag));
-    return missing.length === 0 ? [] : [`${oidc} needs a value for ${missing.join(" and ")}`];
+    return missing.length === 0 ? [] : [`${oidc} requires you to also set ${missing.join(" and ")}`];
 }
 
 function authorizationProblems(flags: ExtraArgs): string[] {
@@ -63,7 +63,7 @@ function authorizationProblems(flags: ExtraArgs): string[] {
     }
     return Object.entries(modeFiles)
         .filter(([mode, file]) => valuesOf(flags, "authorization-mode").includes(mode) !== isSet(flags, file))
-        .map(([mode, file]) => `${mode} in authorization-mode and ${file} need each other; set both or neither`);
+        .map(([mode, file]) => `${mode} in authorization-mode requires ${file}, and vice versa; set both or neither`);
 }
 
 function auditLogProblems(flags: ExtraArgs, version: string): string[] {

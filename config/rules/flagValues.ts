@@ -4,7 +4,7 @@ import { commaSeparated, goInteger } from "../values/goSyntax";
 /** Validates a flag's values. Returns an error message without the flag name, or undefined if valid. */
 type Check = (values: readonly string[]) => string | undefined;
 
-/** Checks for flag values that the component would accept but that would break the cluster. */
+/** Validators that reject flag values that the component would accept but that would break the cluster. */
 const checks: Readonly<Record<ExtraArgsKey, Readonly<Record<string, Check>>>> = {
     apiServerExtraArgs: {
         "authorization-mode": modeProblem,
@@ -55,7 +55,7 @@ function disabledProblem(values: readonly string[]): string | undefined {
     const needed = commaSeparated(values).filter((plugin) => [nodeRestriction, "ServiceAccount"].includes(plugin));
     return needed.length === 0
         ? undefined
-        : `: ${needed.join(" and ")} must stay enabled, or kubelets would be unrestricted or pods would get no tokens; remove it from the list`;
+        : `: ${needed.join(" and ")} must stay enabled, or kubelets would be unrestricted or pods would get no tokens; do not list required plugins in this flag`;
 }
 
 /** kubeadm's value of `--controllers`. It names bootstrapsigner and tokencleaner because "*" does not enable them. */
@@ -101,7 +101,7 @@ function metricsProblem(values: readonly string[]): string | undefined {
     const [first = ""] = commaSeparated(values);
     return /^http:\/\/(127\.0\.0\.1|0\.0\.0\.0):2381$/.test(first)
         ? undefined
-        : `: "${first}" is not the URL that etcd health checks use; begin with http://127.0.0.1:2381 or http://0.0.0.0:2381`;
+        : `: "${first}" is not the URL that etcd health checks use; start the list with http://127.0.0.1:2381 or http://0.0.0.0:2381`;
 }
 
 /** Rejects a very small `quota-backend-bytes`. 0 selects etcd's default, and a negative value means no limit. */

@@ -37,7 +37,7 @@ const common: Checks = {
     "tls-min-version": knownIn("tlsVersions"),
 };
 
-/** Checks for flag values that have the right type, but would stop the component from starting. */
+/** Validators that reject flag values that have the right type, but would stop the component from starting. */
 const checks: Readonly<Record<FlagKey, Checks>> = {
     apiServerExtraArgs: {
         ...common,

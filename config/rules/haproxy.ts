@@ -33,7 +33,7 @@ const headings = [
 export function haproxyRules(config: ClusterConfig, platform: PlatformTraits): string[] {
     const { sections, ...lines } = config.haproxy;
     if (Object.keys(config.haproxy).length > 0 && !platform.machinesInFront(config).includes(loadBalancer)) {
-        return ["haproxy: this cluster has no managed HAProxy; leave it out, and configure your own load balancer"];
+        return ["haproxy: this cluster has no managed HAProxy; remove this key, and configure your own load balancer"];
     }
     return [
         ...Object.entries(lines).flatMap(([place, text]) =>

@@ -27,7 +27,7 @@ export const kubeletCombinations: readonly Combination[] = [
             fields.list("enforceNodeAllocatable").some((entry) => entry !== "none")) &&
         "cgroupsPerQOS: false needs enforceNodeAllocatable: [none]",
     (fields) =>
-        fields.has("systemCgroups") && !fields.has("cgroupRoot") && "systemCgroups needs a value for cgroupRoot",
+        fields.has("systemCgroups") && !fields.has("cgroupRoot") && "systemCgroups requires cgroupRoot to be set",
     (fields) =>
         fields.seconds("shutdownGracePeriodCriticalPods") > fields.seconds("shutdownGracePeriod") &&
         "shutdownGracePeriodCriticalPods must not exceed shutdownGracePeriod; raise shutdownGracePeriod",

@@ -4,10 +4,7 @@ import { goBoolean } from "../values/goSyntax";
 import type { ExtraArgs } from "../values/readers";
 import { flagProblem } from "./flags";
 
-/**
- * The restriction on a kubelet flag that the cluster depends on: an error message, and the values that the user may
- * set.
- */
+/** Restricts a kubelet flag to the `accepted` values. `reason` is the error message for any other value. */
 type Managed = readonly [reason: string, ...accepted: (string | boolean | undefined)[]];
 
 /** Validates `kubeletExtraArgs` of the cluster, of each pool and of each node. */

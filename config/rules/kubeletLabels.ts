@@ -20,7 +20,10 @@ export function isReservedLabel(key: string): boolean {
     return kubernetesDomains.test(key) && !kubeletDomains.test(key);
 }
 
-/** Validates the flag `node-labels`. The kubelet exits on a label that it may not set, such as a node role. */
+/**
+ * Validates the flag `node-labels`. The kubelet exits if given a label that it is not allowed to set, such as a node
+ * role.
+ */
 export const nodeLabelsProblem: Check = (flag) => {
     const problem = firstProblem(pairsOf(typeof flag === "string" ? [flag] : []), ([key, value]) =>
         isReservedLabel(key) && !wellKnownLabels.some((label) => label.test(key))

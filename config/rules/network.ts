@@ -57,7 +57,7 @@ export function cidrProblem(cidr: string, example: string): string | undefined {
     const [address, prefix] = IPv4.parseCIDR(cidr);
     const network = `${IPv4.networkAddressFromCIDR(cidr).toString()}/${String(prefix)}`;
     if (network !== cidr) {
-        return `"${cidr}" is not the first address of its network; write ${network}`;
+        return `"${cidr}" has host bits set; write ${network}`;
     }
     const range = address.range();
     return ["loopback", "linkLocal", "multicast", "unspecified"].includes(range)
@@ -79,16 +79,16 @@ const sizeRules: Readonly<Record<SubnetKey, (config: ClusterConfig, platform: Pl
             ? [
                   `has room for ${room} nodes with a /${mask} each, but the cluster needs ${nodes}` +
                       `${surging === 0 ? "" : `, ${surging} of them for surge nodes during replacements`}; ` +
-                      `use a /${wanted} or larger`,
+                      `use a /${wanted} or a shorter prefix`,
               ]
             : [];
     },
     serviceSubnet: (config) => {
         const { prefix } = parseSubnet(ipv4Part(config.serviceSubnet));
         if (prefix < 12) {
-            return ["is too large; Kubernetes allows at most a /12"];
+            return ["is too large; the shortest prefix allowed is /12"];
         }
-        return prefix > 28 ? ["is too small; use a /28 or larger"] : [];
+        return prefix > 28 ? ["is too small; use a /28 or a shorter prefix"] : [];
     },
 };
 
@@ -135,7 +135,7 @@ function podRules(config: ClusterConfig): string[] {
               typeof maxPods === "number" && maxPods > limit
                   ? [
                         `${key}: maxPods: ${maxPods} exceeds the IP capacity of each node's /${mask} of podSubnet; ` +
-                            `use up to ${limit}, or a lower ${nodeMaskFlag(config)} in controllerManagerExtraArgs, which applies only to nodes that join afterwards`,
+                            `use up to ${limit}, or a lower ${nodeMaskFlag(config)} in controllerManagerExtraArgs (existing nodes keep their current pod CIDR)`,
                     ]
                   : [],
           );

@@ -4,7 +4,7 @@ import { type Pool, type PoolConfig, poolOf, poolsOf } from "../pools";
 
 const etcdMemberLimit = 7;
 
-/** The names of the control planes and of the workers, in pool order. */
+/** The names of the control planes and of the workers. Workers are grouped by pool. */
 export function nodeNames(config: PoolConfig): { controlPlanes: string[]; workers: string[] } {
     const namesOf = (role: string): string[] =>
         poolsOf(config).flatMap((pool) => (pool.role === role ? pool.nodes : []));

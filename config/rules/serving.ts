@@ -5,7 +5,7 @@ import { ingressCapacity, traefikOf } from "../addons";
 import type { ClusterConfig } from "../clusterConfig";
 import { boundsOf } from "../values/addressRanges";
 
-/** How many of HAProxy's connections the ingress ports must leave for the API. */
+/** The number of HAProxy connections that are reserved for the API server, and so unavailable to ingress traffic. */
 const apiConnections = 2000;
 
 /** Traefik flags that the user must not set, because the Service, the probes and the load balancer rely on them. */
@@ -69,8 +69,8 @@ function nodePortProblems({ apiServerExtraArgs }: ClusterConfig): string[] {
 }
 
 /**
- * Checks that `loadBalancerAddresses` overlap neither each other nor addresses in use. `used` lists the platform's
- * addresses and ranges, keyed by their description in error messages.
+ * Checks that `loadBalancerAddresses` overlap neither each other nor addresses in use. `used` holds the addresses and
+ * ranges that the platform occupies; its keys are the labels to show in error messages.
  */
 export function addressPoolRules(config: ClusterConfig, used: Readonly<Record<string, string | undefined>>): string[] {
     const { loadBalancerAddresses: ranges = [] } = config;

@@ -38,7 +38,7 @@ export function bucketRules(config: ClusterConfig, { hasRolesOfAws = false }: Pl
         ],
         [
             writes && !isOwn && !hasRolesOfAws && region === undefined,
-            `etcdSnapshots: ${to ?? ""} needs an AWS region or the endpoint of another S3 service; set either field`,
+            `etcdSnapshots: ${to ?? ""} needs an AWS region or the endpoint of another S3 service; set region or endpoint`,
         ],
         [
             ca !== undefined && endpoint?.startsWith("https:") !== true,

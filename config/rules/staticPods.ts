@@ -36,7 +36,7 @@ function proxyProblems(pod: string, variables: readonly string[], config: Cluste
         ? []
         : [
               `extraEnvs: ${pod}: ${proxy} would also apply to traffic bound for nodes, pods and Services; ` +
-                  `add NO_PROXY with ${direct} and the network of the nodes`,
+                  `add NO_PROXY with ${direct} and the CIDR of the node network`,
           ];
 }
 
@@ -50,7 +50,7 @@ function volumeProblems(pod: StaticPod, mounts: readonly HostPathMount[]): strin
         ...mounts.flatMap(({ name, hostPath, mountPath, pathType }) => [
             ...(isDnsLabel(name) ? [] : [`${key} "${name}" is not a DNS label; for example audit`]),
             ...(kubeadmVolumeNames.test(name)
-                ? [`${key} ${name} is the name of a kubeadm volume; use another name`]
+                ? [`${key} ${name} is a volume name that kubeadm uses; use another name`]
                 : []),
             ...[hostPath, mountPath].flatMap((path) => {
                 const problem = pathProblem(path);

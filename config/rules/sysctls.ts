@@ -74,7 +74,7 @@ export function sysctlRules(config: ClusterConfig): string[] {
  */
 function nameProblem(name: string): string | undefined {
     if (isGlob(name) && !globForm.test(name)) {
-        return " may have a glob only in the name of a network interface; for example net.ipv4.conf.lxc*.rp_filter";
+        return " can have a wildcard only in the network interface name; for example net.ipv4.conf.lxc*.rp_filter";
     }
     if (!isGlob(name) && !form.test(name)) {
         const like = nearest(name, known) ?? "vm.max_map_count";
@@ -106,7 +106,7 @@ function managedParameterProblem(name: string, value: string, kubeProxyMode: str
         return ` must stay ${must} for the cluster to work; leave it out`;
     }
     if (name === "kernel.hostname") {
-        return " would give all nodes the same name; leave it out";
+        return " would give all nodes the same hostname; leave it out";
     }
     const field = setByKubeProxy[name];
     if (field !== undefined && kubeProxyMode !== "none") {

@@ -31,7 +31,7 @@ export function ownFlagReason(key: ExtraArgsKey, flag: string): string | undefin
 export const ownFlags: Readonly<Record<ExtraArgsKey, Readonly<Record<string, string>>>> = {
     apiServerExtraArgs: {
         "advertise-address": byKubeadm,
-        "allow-privileged": "must stay true for kube-proxy and the CNI; leave it out",
+        "allow-privileged": "must stay true for kube-proxy and the CNI plugin to work; leave it out",
         "anonymous-auth": "must stay true for kubelet probes and load balancer health checks; leave it out",
         "bind-address": "must stay 0.0.0.0 for the load balancer and the health checks; leave it out",
         "client-ca-file": certificates,
@@ -104,6 +104,6 @@ export const ownFlags: Readonly<Record<ExtraArgsKey, Readonly<Record<string, str
         "strict-reconfig-check": "must stay true, or a membership change could lose quorum; leave it out",
         "trusted-ca-file": certificates,
         "unsafe-no-fsync": "loses data when a machine crashes; leave it out",
-        "wal-dir": "would store data where restarts and restores do not look for it; leave it out",
+        "wal-dir": "would move etcd data to where it is not found after a restart or restore; leave it out",
     },
 };

@@ -3,7 +3,7 @@ import type { ClusterConfig } from "../clusterConfig";
 import type { Json } from "../values/readers";
 import type { ExtraArgsKey } from "./ownFlags";
 
-/** The endpoint of containerd on every node, followed by its other spellings. */
+/** Equivalent ways to write containerd's socket address. */
 export const containerdEndpoints = [
     "unix:///run/containerd/containerd.sock",
     "unix:///var/run/containerd/containerd.sock",
@@ -95,14 +95,14 @@ function kubeconfigFlags(path: string): Record<string, string> {
 }
 
 /**
- * The allowed values of each field that this program or kubeadm manages. Only values that change nothing are allowed.
- * Kubernetes treats an empty string as "not set".
+ * Maps each field that this program or kubeadm manages to the values that a user may give it. Each of these values has
+ * the same effect as omitting the field. Kubernetes treats an empty string as "not set".
  */
 export type RequiredFields = Readonly<Record<string, readonly Json[]>>;
 
 /**
- * The allowed values of the kubelet and kube-proxy fields that users must not change. The keys are field paths, such as
- * `authorization.mode`.
+ * Lists the kubelet and kube-proxy fields whose values are fixed. Maps each field path, such as `authorization.mode`,
+ * to the values that validation accepts.
  */
 export function requiredFields(config: ClusterConfig): Record<"kubelet" | "kubeProxy", RequiredFields> {
     return {

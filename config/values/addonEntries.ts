@@ -98,7 +98,7 @@ function sourceOf(kind: "chart" | "manifest", fields: Readonly<Record<string, Js
         return { download: { path, sha256 } };
     }
     if (sha256 !== undefined) {
-        throw new Error("sha256 applies only to url; leave it out");
+        throw new Error("sha256 can only be used together with url; remove sha256");
     }
     const file = optionalField(fields, "file", word);
     return file === undefined ? { yaml: optionalField(fields, "yaml", text) ?? "" } : { file };
@@ -117,7 +117,7 @@ function downloadPath(value: Json, kind: "chart" | "manifest"): string {
         );
     }
     if (kind === "chart" && !/\.(tgz|tar\.gz)$/.test(given)) {
-        throw new Error(`${shown} is not a chart archive (.tgz); find its URL and digest in the repo's index.yaml`);
+        throw new Error(`${shown} is not a chart archive (.tgz); use a URL and digest from the Helm repo's index.yaml`);
     }
     return given.slice("https://".length);
 }

@@ -39,7 +39,7 @@ export function quantityOf(text: string): number {
     return Number(count) * unit * 10 ** Number(exponent);
 }
 
-/** Splits comma-separated flag values as the components do, without trimming spaces. */
+/** Splits comma-separated flag values as Kubernetes components do, without trimming spaces. */
 export function commaSeparated(values: readonly string[]): string[] {
     return values.flatMap((value) => value.split(",")).filter((part) => part !== "");
 }

@@ -1,6 +1,6 @@
 import { anyMap, type Json, mapOf, mapWith, optionalField, quoted, type Reader, textList, word } from "./readers";
 
-/** An entry of the key `kubeconfigs`. */
+/** An entry of the config key `kubeconfigs`. */
 export interface NamedKubeconfig {
     /** The name of a ClusterRole. */
     readonly role: string;

@@ -11,7 +11,7 @@ import {
     taintList,
 } from "./readers";
 
-/** The settings of one node under the config key `nodes`. */
+/** One entry of the config key `nodes`: the settings of a single node. */
 export interface NodeSettings {
     /** The node's name in Kubernetes. @default the machine's name */
     readonly name?: string;

@@ -21,7 +21,7 @@ export interface GivenPki {
 const fields = ["ca", "frontProxyCa", "etcdCa", "serviceAccountKey", "encryptionKeys"];
 const curves = ["prime256v1", "secp384r1", "secp521r1"];
 
-/** Parses the key `pki`. */
+/** Parses the config key `pki`. */
 export const givenPki: Reader<GivenPki> = (value) => {
     const map = fieldsOf(value);
     const pki = {
@@ -90,7 +90,7 @@ function privateKey(value: Json): KeyObject {
         const lines = body.replaceAll(/\s/g, "").replaceAll(/.{1,64}/g, "$&\n");
         key = createPrivateKey(`-----BEGIN ${label}-----\n${lines}-----END ${label}-----\n`);
     } catch {
-        throw new Error("the private key cannot be parsed; provide all lines of the file that openssl writes");
+        throw new Error("the private key cannot be parsed; provide the complete, unmodified PEM file");
     }
     const { modulusLength = 0, namedCurve = "" } = key.asymmetricKeyDetails ?? {};
     if (!(key.asymmetricKeyType === "rsa" ? modulusLength >= 2048 : curves.includes(namedCurve))) {

@@ -1,7 +1,7 @@
 /** A YAML or JSON value. */
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json };
 
-/** A component's flags, named without leading dashes. A list repeats the flag. */
+/** A component's flags, named without leading dashes. A flag with a list value is passed once per item. */
 export type ExtraArgs = Readonly<Record<string, string | readonly string[]>>;
 
 export type Labels = Readonly<Record<string, string>>;

@@ -77,7 +77,8 @@ export function s3Region(value: Json): string {
 }
 
 /**
- * Parses an access key from JSON or YAML, also with AWS's spellings of the field names. Errors never include the value.
+ * Parses S3 credentials from JSON or YAML. Also accepts AWS's own field names, such as AccessKeyId. Errors never
+ * include the credentials.
  */
 export function s3Login(value: Json): S3Login {
     const given = typeof value === "string" ? parseAsStrings(value) : value;

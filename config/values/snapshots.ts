@@ -7,7 +7,10 @@ import { s3Endpoint, s3Region, type S3Server, s3Url } from "./s3";
 export interface EtcdSnapshots extends S3Server {
     /** The interval between snapshots, such as "30m" or "6h", or "never". @default 6h */
     readonly every: string;
-    /** How many snapshots each machine keeps, including those taken before a risky change. @default 28 */
+    /**
+     * How many snapshots each machine keeps, including those taken automatically before changes such as a Kubernetes
+     * upgrade. @default 28
+     */
     readonly keep: number;
     /** The `s3://bucket/folder` to which each snapshot is uploaded. @default none */
     readonly to?: string;
@@ -21,7 +24,7 @@ const fields = ["every", "keep", "to", "endpoint", "region", "ca"];
 
 /** Parses `etcdSnapshots`: the schedule and the S3 destination. */
 export const etcdSnapshots: Reader<EtcdSnapshots> = (value) => {
-    const { every, keep, to, endpoint, region, ca } = mapWith("snapshots have", fields, value);
+    const { every, keep, to, endpoint, region, ca } = mapWith("the valid fields are", fields, value);
     return {
         every: every === undefined ? defaults.every : interval(word(every)),
         keep: keep === undefined ? defaults.keep : wholeNumber(keep),

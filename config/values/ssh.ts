@@ -13,7 +13,7 @@ export function hostKeyOf(line: string): string {
 export function hostKeyProblem(key: string, machine: string): string | undefined {
     return hostKeys.test(key)
         ? undefined
-        : `"${key}" is neither an ed25519 nor an ecdsa host key; copy it from ${machine}'s ` +
+        : `"${key}" is neither an ed25519 nor an ecdsa host key; copy the key from ${machine}'s ` +
               "/etc/ssh/ssh_host_ed25519_key.pub, or in FIPS mode from ssh_host_ecdsa_key.pub";
 }
 

@@ -12,7 +12,7 @@ export function subnets(value: Json): string {
         .join(",");
 }
 
-/** Normalizes an IPv6 address to the notation that Kubernetes reports. Invalid text is rejected later. */
+/** Normalizes an IPv6 address to the canonical form that Kubernetes uses. Does not validate the address. */
 export function ipv6Address(value: Json): string {
     const given = word(value);
     return IPv6.isValid(given) ? IPv6.parse(given).toRFC5952String() : given;

@@ -6,7 +6,7 @@ import { host, type Json, mapWith, optionalField, quoted, textMap, wholeNumber }
 export interface TraefikSettings {
     readonly image: string;
     readonly replicas: number | undefined;
-    /** The address that Ingresses and Gateways report. */
+    /** The IP address or DNS name shown in the status of Ingresses and Gateways. */
     readonly address: string | undefined;
     /** HAProxy's connection limit for each of the ports 80 and 443. */
     readonly maxConnections: number;

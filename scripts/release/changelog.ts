@@ -26,7 +26,7 @@ export function changelogProblems(changelog: string, { version, today }: { versi
         ...(own.length > 1 ? [`${version} has ${own.length} sections; merge them`] : []),
         ...(isDate(first.heading.replace(`${version} - `, ""))
             ? []
-            : [`"## ${first.heading}" has no valid date; for example ${wanted}`]),
+            : [`"## ${first.heading}" has no valid date; write ${wanted}`]),
         ...(hasEntries(first) ? [] : [`${version} has no entries; list the changes that users will notice`]),
     ];
 }

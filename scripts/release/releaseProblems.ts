@@ -7,13 +7,13 @@ import { isVersion } from "./version";
 const notForUsers = /^(test|docs|examples|dist)\/|(^|\/)(node_modules|\.state)\/|(^|\/)Pulumi\..+\.yaml$|\.test\.ts$/;
 const pathsShown = 5;
 
-/** Lists the problems that block a release. `packed` is the checkout's files that go into the tarball. */
+/** Lists the problems that block a release. `packed` lists the source files that go into the tarball. */
 export function releaseProblems(candidate: Candidate, packed: readonly string[]): string[] {
     return [
         ...versionProblems(candidate),
         ...problemFor(
             candidate.changed,
-            (paths) => `working tree: not committed: ${paths}; commit or discard the changes`,
+            (paths) => `working tree: changed files: ${paths}; commit or discard the changes`,
         ),
         ...contentProblems(candidate, packed),
         ...problemFor(
@@ -60,11 +60,11 @@ function contentProblems({ tracked, promised }: Candidate, packed: readonly stri
     return [
         ...problemFor(missing, (paths) => `tarball: missing ${paths}; check "files" in package.json`),
         ...problemFor(needless, (paths) => `tarball: must not contain ${paths}; check "files" in package.json`),
-        ...problemFor(untracked, (paths) => `tarball: not tracked by git: ${paths}; commit or remove the files`),
+        ...problemFor(untracked, (paths) => `tarball: has untracked files: ${paths}; commit or remove the files`),
     ];
 }
 
-/** Returns one problem that lists the paths, or an empty list if there are no paths. */
+/** Builds a single error message that names the paths. Returns [] if `paths` is empty. */
 function problemFor(paths: readonly string[], problem: (list: string) => string): string[] {
     const more = paths.length > pathsShown ? ` and ${paths.length - pathsShown} more` : "";
     return paths.length === 0 ? [] : [problem(paths.slice(0, pathsShown).join(", ") + more)];

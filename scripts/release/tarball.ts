@@ -12,8 +12,8 @@ export interface Tarball {
 }
 
 /**
- * Maps each entry point to its prebuilt bundle. The table is written to the tarball's package.json, for
- * runInOnePiece.js.
+ * Maps each entry point to its prebuilt bundle. The table is written to the tarball's package.json, where
+ * scripts/runInOnePiece.js looks up which bundle to load.
  */
 const bundles = {
     "components/index.ts": "dist/library.js",

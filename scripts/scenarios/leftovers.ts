@@ -5,7 +5,10 @@ import { ensureDocker } from "../../cli/setup/docker";
 /** Matches the Docker networks of e2e test clusters, whose stacks are named `e2e-*`. */
 const testNetwork = /^(pulumi-kubeadm-e2e-|(existing|closed|downloads)-.*e2e|own-program$)/;
 
-/** Removes the test clusters of an interrupted run. Bypasses Pulumi, as they may be broken or deletion-protected. */
+/**
+ * Removes the test clusters that an interrupted run left behind. Does not use Pulumi, because the clusters may be
+ * broken or protected from deletion.
+ */
 export async function removeLeftovers(): Promise<void> {
     await ensureDocker();
     const networks = await docker("network", "ls", "--format", "{{.Name}}");

@@ -12,7 +12,7 @@ export interface Result {
     readonly date: string;
     readonly tests: number;
     readonly minutes: number;
-    /** A later source hash (`tree`) for which the result is still valid, and why the changes cannot affect it. */
+    /** Set by --unaffected: the hash of the source files after later edits, and why those edits need no rerun. */
     readonly unaffected?: { readonly tree: string; readonly reasons: readonly string[] };
 }
 
@@ -30,12 +30,12 @@ export function stateOf({ name, tree }: Scenario, results: Results): State {
     return result.unaffected?.tree === tree ? "unaffected" : "outdated";
 }
 
-/** The scenarios that still have to pass before a release. */
+/** The e2e scenarios that still have to pass before a release. */
 export function pendingScenarios(scenarios: readonly Scenario[], results: Results): Scenario[] {
     return scenarios.filter((scenario) => !["passed", "unaffected"].includes(stateOf(scenario, results)));
 }
 
-/** Marks passing results from older source files as still valid, so that those scenarios need no rerun. */
+/** Marks e2e scenarios that passed before the latest source changes as unaffected, so that they need no rerun. */
 export function carryOver(scenarios: readonly Scenario[], results: Results, reason: string): Results {
     const carried = scenarios.flatMap((scenario): [string, Result][] => {
         const result = results[scenario.name];

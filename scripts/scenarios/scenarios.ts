@@ -11,7 +11,7 @@ export interface Scenario {
     readonly name: string;
     /** A hash of the scenario's file and of all other files that can affect it. */
     readonly tree: string;
-    /** Scenarios with the same value run on one cluster. */
+    /** Identifies the test cluster. Several scenarios can share one cluster. */
     readonly cluster: string;
 }
 

@@ -12,7 +12,7 @@ kubernetes_version() {
   stack_data version "$STACK_FILE"
 }
 
-# from_outputs COMMAND: pipes the stack outputs into a command of stack.ts.
+# from_outputs COMMAND: runs `stack.ts COMMAND` with the Pulumi stack outputs as JSON on stdin.
 from_outputs() {
   pulumi_kubeadm pulumi stack output --json | stack_data "$1"
 }
@@ -43,7 +43,7 @@ control_planes_are_apart() {
 
 # Checks that each control plane reaches the API through the load balancer. About one connection in three is routed back
 # to the machine that opened it (hairpinning), and these must work too.
-no_hairpin() {
+hairpin_works() {
   local name ssh machines
   machines=$(from_outputs control-planes) || return
   while read -r name ssh; do

@@ -22,7 +22,7 @@ main() {
     status=1
     echo "   FAILED: destroy"
     printf 'NOT DESTROYED: this may keep costing money in %s:\n%s\n' "$AWS_REGION" "${left:=the stack $STACK}"
-    echo "in the AWS console, delete the resources that are not in the stack's state, then run npm run test:aws -- --clean until it succeeds"
+    echo "in the AWS console, delete each resource listed above that is not in the Pulumi state, then run npm run test:aws -- --clean until it succeeds"
   fi
   report "$left" >"$RUN/report.md"
   echo "wrote the report, with AWS account numbers removed, to ${RUN#"$project"/}/report.md"
@@ -53,8 +53,8 @@ stop_phases() {
   rm "$RUN/phases"
 }
 
-# Destroys the cluster, and sets `left` to the resources that remain. Tries up to three times, because a stray instance
-# can block the VPC's deletion. Stray instances are terminated between attempts.
+# Destroys the cluster, and sets `left` to the resources that remain. Tries up to three times, because an EC2 instance
+# that is missing from the Pulumi state can block the VPC's deletion. Such instances are terminated between attempts.
 destroy() {
   local round is_stopped
   for round in 1 2 3; do

@@ -17,7 +17,7 @@ main() {
   check_healthy create 5
   check "create: every node has its provider ID and zone" nodes_have_instance_and_zone
   check "create: control planes are in different zones" control_planes_are_apart
-  check "create: control planes reach themselves through the load balancer" no_hairpin
+  check "create: control planes reach themselves through the load balancer" hairpin_works
   check "create: a pod does not reach the metadata service" pod_has_no_metadata
   check "create: a PVC gets a writable volume, which is deleted with the PVC" claim_gets_a_volume
   check "create: the bastion exposes SSH, but not the API" nothing_is_public
@@ -36,8 +36,8 @@ main() {
   ((failed == 0))
 }
 
-# must WHAT COMMAND...: a check whose failure stops the run. report.sh builds the report from the lines that this
-# prints.
+# must WHAT COMMAND...: runs COMMAND as a check named WHAT, and stops the test if it fails. report.sh parses this
+# function's output.
 must() {
   local began=$SECONDS verdict=passed
   echo "== $1"

@@ -35,7 +35,7 @@ const commands: Readonly<Record<string, (args: readonly string[]) => readonly st
     },
     /** The bastion's address, from the stack's outputs on stdin. */
     bastion: () => (readOutputs().sshCommands["bastion"] ?? "").split("@").slice(-1),
-    /** The given ids that do not appear in the Pulumi state on stdin. */
+    /** Reads the Pulumi state from stdin, and returns the AWS resource ids in `ids` that the state lacks. */
     unrecorded: (ids) => {
         const state = readFileSync(0, "utf8");
         return ids.filter((id) => !state.includes(JSON.stringify(id)));

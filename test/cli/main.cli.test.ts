@@ -47,7 +47,7 @@ describe("pulumi-kubeadm", () => {
         ["pulumi-kubeadm status --cwd nowhere", 2, /^--cwd: nowhere is not a folder\n$/],
         ["cd /; pulumi-kubeadm status", 2, /^no Pulumi.yaml in \/ or above/],
         ["PULUMI_STACK='a b' pulumi-kubeadm up", 1, /^"a b" is not a stack name/],
-        ["pulumi-kubeadm up --dry-run", 1, /npm run review shows what the update would do/],
+        ["pulumi-kubeadm up --dry-run", 1, /to preview the update, run npm run review/],
         ["pulumi-kubeadm up -ys staging", 1, /^there is no Pulumi.staging.yaml/],
         [
             "pulumi-kubeadm up --cwd own",

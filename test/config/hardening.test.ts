@@ -69,7 +69,7 @@ describe("encryptionKeyVersion", () => {
 
     it("is refused beside keys of the user", () => {
         assert.deepEqual(problemsOf({ encryptionKeyVersion: 1, ...ownKeys }), [
-            "apiServerExtraArgs: encryption-provider-config is set automatically with encryptionKeyVersion 1; " +
+            "apiServerExtraArgs: encryption-provider-config is set automatically when encryptionKeyVersion is 1; " +
                 "leave it out, or set encryptionKeyVersion to 0 and bring your own keys",
         ]);
     });

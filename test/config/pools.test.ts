@@ -195,7 +195,7 @@ describe("a pool", () => {
             title: "the pod subnet has no room for it",
             given: { podSubnet: "10.244.0.0/21", workerPools: { gpu: { count: 4 } } },
             expected: [
-                "podSubnet: 10.244.0.0/21 has room for 8 nodes with a /24 each, but the cluster needs 9; use a /20 or larger",
+                "podSubnet: 10.244.0.0/21 has room for 8 nodes with a /24 each, but the cluster needs 9; use a /20 or a shorter prefix",
             ],
         },
     ];

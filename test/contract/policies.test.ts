@@ -60,7 +60,7 @@ describe("the policy pack, as the real engine runs it", function () {
             assert.deepEqual([...refused].sort(), [
                 "image-versions: the image coredns/coredns has no version; add a version tag, such as coredns/coredns:1.2.3",
                 "secrets-in-etcd: Secrets are stored unencrypted in etcd; set encryptionKeyVersion to 1, or put an EncryptionConfiguration into " +
-                    "controlPlaneFiles, and name it in apiServerExtraArgs as encryption-provider-config",
+                    "controlPlaneFiles, and set encryption-provider-config in apiServerExtraArgs to its path",
             ]);
             assert.deepEqual([...advice].sort(), [
                 "audit-log: there is no audit log; set hardened to true, or put an audit policy into controlPlaneFiles, and set audit-policy-file and " +

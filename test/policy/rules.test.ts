@@ -54,7 +54,7 @@ const cases: readonly Case[] = [
         rule: "open-to-the-world",
         type: ingress,
         props: { cidrIpv6: "::/0", ipProtocol: "-1" },
-        expected: /^port 22 and 6443 is open to ::\/0/,
+        expected: /^ports 22 and 6443 are open to ::\/0/,
     },
     {
         title: "the API for a network",
@@ -85,7 +85,7 @@ const cases: readonly Case[] = [
         title: "plain Secrets",
         rule: "secrets-in-etcd",
         props: withFlags(audit),
-        expected: /encryption-provider-config$/,
+        expected: /encryption-provider-config in apiServerExtraArgs to its path$/,
     },
     { title: "encrypted Secrets", rule: "secrets-in-etcd", props: withFlags(encryption) },
     { title: "no audit log", rule: "audit-log", props: withFlags(encryption), expected: /^there is no audit log; / },

@@ -107,7 +107,7 @@ describe("npm run test:aws", () => {
         stub("cli-pulumi", `echo '${JSON.stringify({ nodes, sshCommands })}'`);
         stub("ssh", 'printf "%s\\n" "$@" >>ssh-arguments');
 
-        const { status } = spawnSync("bash", ["-c", "source scripts/test-aws/checks.sh; no_hairpin"], {
+        const { status } = spawnSync("bash", ["-c", "source scripts/test-aws/checks.sh; hairpin_works"], {
             cwd: folder,
             env: { PATH: [join(folder, "bin"), process.env["PATH"]].join(delimiter), HOME: folder, FOLDER: folder },
         });

@@ -6,9 +6,9 @@ const userAgent = variable("SSH_AUTH_SOCK");
 
 export const adoptCommand: CommandDefinition = {
     name: "adopt",
-    summary: "write the stack file for a cluster that already runs",
+    summary: "write the stack file for an existing cluster",
     description:
-        "Reads the running kubeadm cluster on the machines listed under `hosts`, and writes its settings and encrypted keys into the stack file. Lists what the file cannot express. Changes no machine. Also re-adopts a cluster whose Pulumi state is lost.",
+        "Reads the running kubeadm cluster on the machines listed under `hosts`, and writes the cluster's settings and private keys (encrypted) into the stack file. Lists any settings that could not be carried over. Changes no machine. Also re-adopts a cluster whose Pulumi state is lost.",
     examples: [
         ["--stack prod --dry-run", "Check the cluster, and print the settings that would be written"],
         ["--stack prod", "Write Pulumi.prod.yaml"],

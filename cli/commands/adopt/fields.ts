@@ -31,7 +31,7 @@ export function leaves(fields: Fields, above = ""): [string, Json][] {
     );
 }
 
-/** Drops the leaves that match, and the maps that are then empty. */
+/** Recursively removes the values for which `drops` returns true, and any maps that are left empty. */
 export function prune(fields: Fields, drops: (path: string, value: Json) => boolean, above = ""): Fields {
     return Object.fromEntries(
         Object.entries(fields).flatMap(([name, value]): [string, Json][] => {

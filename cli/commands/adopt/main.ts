@@ -63,7 +63,7 @@ export async function adopt(stack: Stack, { dryRun, userAgent }: AdoptOptions): 
     printSection(`${dryRun ? "Would set" : "Set"} in ${name}`, yamlDocument(shown).trimEnd().split("\n"));
     printSection(dryRun ? "Would remove" : "Removed", removed);
     printSection(
-        'Not in the stack file. Once you set "adoption: manage", the following are removed or no longer maintained, unless marked "stays"',
+        'The following are not in the stack file. Unless noted otherwise, they will be removed or no longer maintained once you set "adoption: manage"',
         notes,
     );
     console.log(

@@ -85,6 +85,6 @@ export function manifestNotes(seen: Seen, machine: SeenMachine): string[] {
         }),
         ...filesIn(machine, manifestsFolder)
             .filter((file) => !components.some((component) => file === `${component}.yaml`))
-            .map((file) => `the static pod ${file} stays, but new nodes will not have it`),
+            .map((file) => `the static pod ${file} stays in place, but new nodes will not have it`),
     ];
 }

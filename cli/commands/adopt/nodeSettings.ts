@@ -35,7 +35,7 @@ export function countsOf({ members }: Seen, config: ClusterConfig): Fields {
     };
 }
 
-/** The node names, kubelet flags and control plane taints that `config` lacks. */
+/** Finds the node names, kubelet flags and control plane taints that the running cluster has but `config` lacks. */
 export function nodeSettingsOf(seen: Seen, config: ClusterConfig): Fields {
     const configured = kubeletFlagsOf(config);
     const flags = seen.members.map((machine) => beyond(extraFlags(machine), configured[machine.name]));
@@ -83,7 +83,7 @@ function controlPlaneTaints(seen: Seen, config: ClusterConfig): Fields {
 
 function lastingTaints(seen: Seen, machine: SeenMachine): Fields[] | string[] {
     const node = nodeOf(seen, machine);
-    // On a node that pulumi-kubeadm has managed, adopt only the taints that it set, not those that others added.
+    // If pulumi-kubeadm has managed this node before, adopt only the taints that pulumi-kubeadm itself set.
     if (at(node, "metadata.annotations.pulumi-kubeadm/machine") !== undefined) {
         return textAt(node, "metadata.annotations.pulumi-kubeadm/taints").split(" ").filter(Boolean);
     }

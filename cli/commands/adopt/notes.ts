@@ -37,7 +37,7 @@ export function notesOf(seen: Seen, config: ClusterConfig): string[] {
             ...containerdNotes(machine),
             ...Object.keys(machine.entries)
                 .filter((path) => /\.service\.d\/(?!(10-|pulumi-)kubeadm\.conf)/.test(path))
-                .map((path) => `the drop-in ${path} stays, but new nodes will not have it`),
+                .map((path) => `the drop-in ${path} stays in place, but new nodes will not have it`),
         ]),
     ];
 }
@@ -142,5 +142,5 @@ function containerdNotes(machine: SeenMachine): string[] {
     return [...containerdSettings(hasOurContainerd(machine) ? "" : entry(machine, "containerd"))]
         .filter(([path, value]) => (defaults.has(path) ? value !== defaults.get(path) : !isUnset(value)))
         .filter(([path, value]) => !ours.test(path) && value !== "/etc/containerd/certs.d")
-        .map(([path]) => `containerd sets ${path}; add it to the "containerd" key`);
+        .map(([path]) => `containerd sets ${path}; add this setting under the "containerd" key in the stack file`);
 }

@@ -9,7 +9,7 @@ import { entry, type Seen } from "./seen";
 import { configOf, settingsOf, textsOf } from "./settings";
 import { convertUploaded } from "./uploaded";
 
-/** Config keys of a previous stack that are not copied to the new stack file. */
+/** Config keys whose existing values are discarded when `adopt` rewrites the stack file. */
 export const droppedKeys = ["restoreFrom", "replace", "rotation", "pki"];
 
 export interface Plan {

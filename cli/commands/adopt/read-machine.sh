@@ -40,7 +40,8 @@ get() {
   kubectl --kubeconfig /etc/kubernetes/admin.conf --cache-dir /dev/null/none --request-timeout 20s get "$@"
 }
 
-# entry NAME COMMAND...: prints one line with the command's output, or nothing if the command fails.
+# entry NAME COMMAND...: runs COMMAND and prints "entry OUTPUT NAME", with the output gzipped and base64-encoded. Prints
+# nothing if the command fails.
 entry() {
   local packed
   packed=$(

@@ -17,7 +17,10 @@ const limitSeconds = 150;
 
 type Access = Pick<ClusterConfig, "hosts" | "hostsKey" | "hostsBastion" | "withoutNodes">;
 
-/** Reads all machines over SSH. `hostsKey` is held by a temporary agent, so it is never in a file. */
+/**
+ * Collects files and system details from every machine over SSH. The private key (`hostsKey`) is loaded into a
+ * temporary ssh-agent, so that it need not be written to disk.
+ */
 export async function readMachines(access: Access, folder: string, userAgent = ""): Promise<SeenMachine[]> {
     if (access.hostsKey === undefined) {
         return readWithAgent(access, folder, userAgent);

@@ -83,7 +83,7 @@ function clusterRefusals({ cluster, kubelet, kubeProxy, isOurs, machines, worklo
         ],
         [
             !isOurs && machines.some(({ name }) => name === loadBalancer),
-            `hosts: the stack would overwrite HAProxy on ${loadBalancer}; to prevent that, rename the entry to admin`,
+            `hosts: the stack would overwrite HAProxy on ${loadBalancer}; to prevent that, rename the host to "admin"`,
         ],
     ]);
 }
@@ -171,12 +171,12 @@ function machineRefusals(machine: SeenMachine): string[] {
         ],
         [
             entry(machine, "docker") !== "",
-            "Docker is installed, and the stack would replace its containerd; remove Docker",
+            "Docker is installed, and the stack would replace the containerd that Docker uses; remove Docker",
         ],
         [entry(machine, "kubectl") === "", "kubectl is missing; install it"],
         [
             firstFolder?.startsWith("/usr/local") === false,
-            "sudo's PATH has /usr/bin before /usr/local/bin, so the old binaries would be used; change secure_path",
+            "sudo's PATH has /usr/bin before /usr/local/bin, so new binaries would be shadowed; change secure_path",
         ],
     ]);
 }

@@ -14,7 +14,7 @@ export interface SeenMachine {
     readonly entries: Readonly<Record<string, string>>;
 }
 
-/** A running cluster, as its machines and its API show it. */
+/** The information collected from a running cluster's machines and from its Kubernetes API. */
 export interface Seen {
     readonly machines: readonly SeenMachine[];
     /** The control planes and workers. */
@@ -26,7 +26,7 @@ export interface Seen {
     readonly nodes: readonly Json[];
     readonly cluster: Fields;
     readonly kubelet: Fields;
-    /** Undefined if kube-proxy does not run. */
+    /** The KubeProxyConfiguration; undefined if the cluster does not run kube-proxy. */
     readonly kubeProxy: Fields | undefined;
     /** The field managers of each DaemonSet and Deployment, by NAMESPACE/NAME. */
     readonly workloads: ReadonlyMap<string, readonly string[]>;

@@ -23,8 +23,8 @@ export function configOf(values: Fields): ClusterConfig {
 }
 
 /**
- * The stack file's values, plus the settings that differ in the running cluster. `live` has the config keys converted
- * from the cluster's kubeadm, kubelet and kube-proxy ConfigMaps.
+ * Returns the stack file's values, updated to match the running cluster. `live` holds the config keys converted from
+ * the cluster's kubeadm, kubelet and kube-proxy ConfigMaps.
  */
 export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
     const pinned = ["clusterName", "kubernetesVersion", "keyAlgorithm"].map((key) => [key, textAt(live, key)] as const);
@@ -50,7 +50,10 @@ export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
     );
 }
 
-/** Deep-merges `added` into `values`. In `values`, a map may also be JSON text, and extra args may be a list. */
+/**
+ * Deep-merges `added` into `values`. Maps in `values` may be written as JSON strings, and `*ExtraArgs` settings as
+ * lists; both are converted to maps before merging.
+ */
 function merge(values: Fields, added: Fields): Fields {
     const merged = Object.entries(added).map(([key, value]): [string, Json] => {
         const read = key.endsWith("ExtraArgs") ? extraArgs : anyMap;

@@ -19,7 +19,7 @@ export function convertUploaded({ cluster, kubelet, kubeProxy }: Seen): Conversi
         (path, value) => value === null || (zeros.includes(value) && !proxyPointers.test(path)),
     );
     const fields = prune(cluster, (path) => ["etcd.local.imageTag", "proxy.disabled"].includes(path));
-    // Fill in the upstream defaults for unset fields, where pulumi-kubeadm has different defaults.
+    // Some of pulumi-kubeadm's defaults differ from upstream. If such a field is unset, fill in the upstream default.
     return convert([
         { kind: "ClusterConfiguration", fields: { encryptionAlgorithm: "RSA-2048", ...fields } },
         { kind: "KubeletConfiguration", fields: { seccompDefault: false, ...withoutKubeletZeros(kubelet) } },
@@ -28,8 +28,8 @@ export function convertUploaded({ cluster, kubelet, kubeProxy }: Seen): Conversi
 }
 
 /**
- * Removes the zero values that stand for unset fields in a stored KubeletConfiguration. Most unset fields are omitted
- * there, so any other zero was set on purpose.
+ * When a KubeletConfiguration is serialized, some unset fields are written as zero values, such as "0s". This removes
+ * them. A zero in any other field was set on purpose, and is kept.
  */
 export function withoutKubeletZeros(kubelet: Fields): Fields {
     return prune(

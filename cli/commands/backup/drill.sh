@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Restores the snapshot on stdin into etcd and an API server, prints what they contain, and runs kubectl with the
-# arguments, if any. Runs in a container without a network and without a kubelet, so no workload starts and no webhook
-# is called.
+# Reads an etcd snapshot from stdin, restores it, starts a temporary etcd and API server, and prints a summary of the
+# restored objects. Any arguments are passed to kubectl. The script runs in a container without a network and without a
+# kubelet, so no workload starts and no webhook is called.
 set -o errexit -o nounset -o pipefail
 : "${KUBERNETES_VERSION:?}" "${SERVICE_SUBNET:?}" "${ETCD_RELEASE:?}"
 

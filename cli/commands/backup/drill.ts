@@ -30,7 +30,10 @@ export async function runDrill(
     return exitCode ?? 1;
 }
 
-/** The arguments of `docker`. The container has no network and no privileges, and its output is not logged. */
+/**
+ * The `docker` arguments for a test restore. The container has no network and no privileges, and its output is not
+ * logged.
+ */
 export function drillArguments(version: string, serviceSubnet: string, kubectl: readonly string[]): string[] {
     const variables = {
         KUBERNETES_VERSION: version,

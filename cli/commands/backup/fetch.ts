@@ -11,7 +11,7 @@ import { copyFromMember } from "./members";
 import { folderOnMachines, type Snapshots } from "./snapshots";
 import type { RemoteSnapshot } from "./take";
 
-/** Downloads a snapshot by its name in `--list`, and returns the local file. */
+/** Downloads a snapshot and returns its local path. `name` is a name as printed by `backup --list`. */
 export async function fetchNamed({ stack, cluster, members, backups }: Snapshots, name: string): Promise<string> {
     if (name.startsWith("s3://")) {
         if (cluster.bucket === undefined) {
@@ -23,7 +23,7 @@ export async function fetchNamed({ stack, cluster, members, backups }: Snapshots
     }
     const [, machine, path] = new RegExp(`^([^:]+):(${folderOnMachines}/etcd-[^/]*\\.db)$`).exec(name) ?? [];
     if (machine === undefined || path === undefined) {
-        throw new Error(`${name} is not a snapshot on a machine or in S3; list them with npm run backup -- --list`);
+        throw new Error(`${name} is not a snapshot on a machine or in S3; for names, run npm run backup -- --list`);
     }
     const member = members.find((each) => each.name === machine);
     if (member === undefined) {

@@ -10,7 +10,7 @@ const printRevision = `PATH=/usr/local/bin:$PATH; set -o allexport -o pipefail; 
 etcdctl endpoint status --write-out fields | sed --quiet 's/^"Revision" : //p' | grep .
 `;
 
-/** A snapshot on a machine. */
+/** A snapshot file on an etcd member's machine. */
 export interface RemoteSnapshot {
     readonly member: Member;
     readonly path: string;
@@ -44,7 +44,7 @@ async function takeOnFirst(members: readonly Member[], flags: readonly string[])
     return undefined;
 }
 
-/** The members that respond, the one with the latest revision first. */
+/** The reachable etcd members, sorted by revision, highest first. */
 async function byLatestRevision(members: readonly Member[]): Promise<Member[]> {
     const revisions = await Promise.all(members.map((member) => askMember(member, ["bash", "-s"], printRevision)));
     return members

@@ -6,7 +6,7 @@ export interface Check {
     readonly machine: string;
     readonly number: string;
     readonly text: string;
-    /** PASS, FAIL, INFO, or WARN for a check that needs manual review. */
+    /** PASS, FAIL, INFO or WARN. WARN means that the check needs manual review. */
     readonly status: string;
 }
 

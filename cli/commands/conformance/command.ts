@@ -23,7 +23,7 @@ export const conformanceCommand: CommandDefinition = {
             .option("--anew", "discard earlier results", false)
             .option("--whole", "run all specs serially, as certification requires; discards earlier results", false)
             .addOption(
-                new Option("--gateway", "run Gateway API's core HTTP tests instead; needs Go").conflicts([
+                new Option("--gateway", "run only the Gateway API core HTTP tests; needs Go").conflicts([
                     "whole",
                     "parallel",
                 ]),

@@ -2,7 +2,7 @@ import { capture } from "../../stack/process";
 
 export const gatewayClass = "traefik";
 const classes = "gatewayclasses.gateway.networking.k8s.io";
-/** The cluster-scoped objects that the core tests create, including their namespaces. */
+/** The GatewayClass and the namespaces that the Gateway API core tests create. */
 const testObjects = [
     `${classes}/gatewayclass-observed-generation-bump`,
     ...["infra", "app-backend", "web-backend"].map((name) => `namespace/gateway-conformance-${name}`),
@@ -20,7 +20,7 @@ interface Ingress {
     };
 }
 
-/** The cluster that Gateway API's suite tests. kubectl and the suite both take the flags in `connection`. */
+/** The cluster under test. The flags in `connection` are passed to both kubectl and the Gateway API test suite. */
 export class GatewayCluster {
     constructor(
         private readonly kubectl: string,

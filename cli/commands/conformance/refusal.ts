@@ -8,7 +8,7 @@ export interface Request {
     readonly yes: boolean;
 }
 
-/** The reason to refuse the run, if any. */
+/** Returns an error message if the conformance suite cannot run with these options on this cluster. */
 export function refusalOf({ parallel, whole, only, yes }: Request, described: Described): string | undefined {
     const nodes = nodesOf(described);
     const workers = nodes.filter(({ role }) => role === "worker");

@@ -4,7 +4,7 @@ import { createServer, type Server } from "node:http";
 import { basename, join } from "node:path";
 import { pipeline } from "node:stream";
 
-/** An entry of manifest.json, as `docker save` writes it. Here each file is named by its digest. */
+/** An entry of manifest.json, in the format of `docker save`. Each file name must start with the file's SHA-256. */
 interface SavedImage {
     readonly Config: string;
     readonly RepoTags: readonly string[];
@@ -43,7 +43,7 @@ export function registryOf(folder: string): Server {
     });
 }
 
-/** Blobs and manifests by digest, and manifests also by `name:tag`. */
+/** Indexes the folder's blobs and image manifests by digest. Manifests are also indexed by `name:tag`. */
 function contentsOf(folder: string): ReadonlyMap<string, Content> {
     const contents = new Map<string, Content>();
     const addBlob = (name: string, kind: string): Descriptor => {

@@ -9,7 +9,10 @@ import { machinesAtOnce, sshArguments } from "../../stack/ssh";
 import { registryOf } from "./registry";
 import type { SuiteArgs } from "./suite";
 
-/** The registry's address on each node. containerd allows plain HTTP on loopback, and SSH encrypts the connection. */
+/**
+ * The address from which each node pulls the test images. An SSH tunnel forwards it to the registry on this computer.
+ * TLS is not needed, because containerd allows plain HTTP on loopback.
+ */
 const onNode = "127.0.0.1:15000";
 
 /**
@@ -52,7 +55,7 @@ export async function serveImages(
 
 /**
  * Opens a reverse SSH tunnel from a node to the registry on this computer. The remote command is `cat`: once it echoes
- * its input, the tunnel is ready. It also exits as soon as this process dies.
+ * its input, the tunnel is ready. When the CLI process dies, `cat` exits and the tunnel closes.
  */
 function forward(node: DescribedMachine, port: number, signal: AbortSignal): Promise<unknown> {
     const flags = [
@@ -72,8 +75,8 @@ function forward(node: DescribedMachine, port: number, signal: AbortSignal): Pro
     return new Promise((resolve, reject) => {
         ssh.stdout.once("data", resolve);
         ssh.on("error", reject).once("close", () => {
-            const needs = `the node's sshd must allow TCP forwarding, and no other run may use ${onNode}`;
-            reject(new Error(`${node.name} cannot reach the suite's images; see the ssh error above; ${needs}`));
+            const needs = `the node's sshd must allow TCP forwarding, and ${onNode} must be free on the node`;
+            reject(new Error(`${node.name} cannot reach the test image registry; see the ssh error above; ${needs}`));
         });
     });
 }

@@ -19,7 +19,7 @@ import type { StackSummary } from "../../stack/summary";
 
 const plainCredentials = ["kubeconfig", "login-key", "admin-key"];
 
-/** The path of the last complete Pulumi state, which is saved before a destroy. */
+/** The file in which the Pulumi state is saved before any resource is destroyed. */
 export function savedStateFile({ folder }: Stack): string {
     return join(folder, "state.json");
 }
@@ -90,7 +90,7 @@ export function archiveFiles(stack: Stack, wasDestroyed: boolean, keepsCluster =
 }
 
 /**
- * Removes `.state/STACK`. If the destroyed stack was stored in another Pulumi backend, keeps `backend/` and
+ * Removes `.state/STACK`. If the destroyed stack did not use the file backend in that folder, keeps `backend/` and
  * `passphrase`, which may belong to a different cluster.
  */
 export function removeFiles(stack: Stack): void {

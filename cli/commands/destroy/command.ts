@@ -6,7 +6,7 @@ export const destroyCommand: CommandDefinition = {
     name: "destroy",
     summary: "destroy the cluster (npm stop)",
     description:
-        "Destroys the cluster and removes its stack. If platform is 'hosts' or 'aws', it asks for confirmation when run in a terminal, and archives the last Pulumi state, its passphrase and the backups. A cluster that is still being adopted keeps running, as with --keep-cluster.",
+        "Destroys the cluster and removes its stack. If platform is 'hosts' or 'aws', this command asks for confirmation (when run in a terminal), and archives the last Pulumi state, the stack's passphrase and the backups. A cluster that is still being adopted keeps running, as with --keep-cluster.",
     examples: [
         ["", "Destroy the cluster of stack dev"],
         ["--stack staging --dry-run", "Show what would be deleted"],

@@ -24,7 +24,7 @@ export async function refuseLoadBalancers(stack: Stack, clusterName: string): Pr
         .map((line) => line.split(" ", 2).join(" "));
     if (owners.length > 0) {
         throw new Error(
-            `AWS has load balancers for ${owners.join(", ")}, which would outlive the cluster, so nothing was destroyed; delete these objects, then run npm stop again; if their controller is gone, delete the load balancers in AWS and remove the finalizers of these objects`,
+            `AWS has load balancers for ${owners.join(", ")}; the load balancers would outlive the cluster, so nothing was destroyed; delete these Kubernetes objects, then run npm stop again; if their controller is gone, delete the load balancers in AWS and remove the finalizers of these objects`,
         );
     }
 }

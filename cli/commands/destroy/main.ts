@@ -66,7 +66,7 @@ export async function destroy(stack: Stack, options: DestroyOptions): Promise<nu
     if (await isDockerRunning()) {
         await stopOwnDocker();
     }
-    console.log(`stopped; the software cache is kept in ${cacheFolder()}`);
+    console.log(`done; downloaded software remains cached in ${cacheFolder()}`);
     return 0;
 }
 

@@ -18,7 +18,7 @@ export const importCommand: StandaloneCommandDefinition = {
     configure(command) {
         command
             .argument("<files...>", "YAML or JSON files; - is standard input")
-            .option("--json", "print the keys and the report as one JSON object");
+            .option("--json", "print the config keys and the conversion report as one JSON object");
     },
     async runWithoutStack(command) {
         return (await import("./main.js")).runImport(command.args, command.opts());

@@ -9,7 +9,7 @@ export const kubectlCommand: CommandDefinition = {
         ["get nodes", "List the nodes"],
         ["--stack prod exec web -- ls /", "Run a command in a pod, using stack prod"],
     ],
-    exitCodes: { 0: "success", 1: "kubectl could not be started; otherwise the exit code is kubectl's" },
+    exitCodes: { 0: "success", 1: "kubectl could not be started (if kubectl runs, its exit code is returned)" },
     errorCode: 1,
     selectsCluster: true,
     configure(command) {

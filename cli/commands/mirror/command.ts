@@ -3,7 +3,7 @@ import type { GivenOptions } from "./options";
 
 export const mirrorCommand: CommandDefinition = {
     name: "mirror",
-    summary: "fill and check the file and image mirrors for an air-gapped cluster",
+    summary: "populate and verify the mirrors of an air-gapped cluster",
     description:
         "Adds the files and images of the configured versions to the stack's mirrors, then checks the mirrors. Images are pushed with skopeo, to the first mirror that registryMirrors lists for their registry.",
     examples: [
@@ -17,7 +17,7 @@ export const mirrorCommand: CommandDefinition = {
         command
             .option("--into <folder>", "the folder that the mirror's web server serves")
             .option("--from <folder>", "copy from a folder filled by scripts/download-mirror.sh, not from vendors")
-            .option("--architecture <name>", "architecture of the binaries, amd64 or arm64; repeat it for both", append)
+            .option("--architecture <name>", "architecture of the binaries: amd64 or arm64 (repeatable)", append)
             .option("--authfile <file>", "skopeo or docker credentials file for pushing; overrides registryLogins")
             .option("--check", "list what the mirrors lack, without adding anything");
     },

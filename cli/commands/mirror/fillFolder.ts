@@ -14,7 +14,10 @@ import { checksumFile, readChecksums } from "../../../components/mirror/checksum
 import { download } from "../../../components/mirror/http";
 import type { NeededFile } from "../../../components/mirror/needs";
 
-/** The web server's folder, and optionally a mirror folder to copy from instead of the vendors' sites. */
+/**
+ * `into` is the folder that the mirror's web server serves. If `from` is set, files are copied from that folder instead
+ * of being downloaded from upstream.
+ */
 export interface Folders {
     readonly into: string;
     readonly from: string | undefined;
@@ -31,7 +34,7 @@ export function isIntact(folder: string, { path }: Pick<NeededFile, "path">): bo
     return existsSync(join(folder, path)) && sha256Of(join(folder, path)) === checksumsIn(folder).get(path);
 }
 
-/** Adds a verified file to the folder, then to its checksum list. Both writes are atomic. */
+/** Verifies a file, writes it to the mirror folder, then adds it to SHA256SUMS. Both writes are atomic. */
 export async function addFile(file: NeededFile, { into, from }: Folders): Promise<void> {
     const expected = from === undefined ? await vendorsChecksum(file) : checksumsIn(from).get(file.path);
     if (expected === undefined) {

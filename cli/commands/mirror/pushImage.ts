@@ -9,7 +9,7 @@ import { run, secretFile, withFolder } from "../../../components/mirror/programs
 import type { Registry } from "../../../components/mirror/registry";
 
 export interface PushOptions {
-    /** A mirror folder with image archives, used instead of the vendors' registries. */
+    /** If set, images are read from the archives in this folder instead of being pulled from upstream. */
     readonly from?: string | undefined;
     /** A credentials file from `skopeo login` or `docker login`, used instead of the nodes' registry login. */
     readonly authfile?: string | undefined;
@@ -38,7 +38,7 @@ export async function pushImage(
     });
 }
 
-/** The arguments of `skopeo copy`. An image from its vendor is copied with all architectures, and keeps its digest. */
+/** The arguments of `skopeo copy`. An image pulled from upstream keeps all its architectures and its digest. */
 export function copyArguments(
     image: NeededImage,
     { api, login }: Registry,
@@ -47,7 +47,7 @@ export function copyArguments(
     const [, version, ...project] = api.pathname.split("/");
     if (version !== "v2") {
         throw new Error(
-            `the path of ${api.href} does not begin with /v2, so push the image with that registry's own tools`,
+            `the path of ${api.href} does not begin with /v2, so skopeo cannot push; use the registry's own tools`,
         );
     }
     const logins = authfile ?? (login === undefined ? undefined : secretFile);
@@ -77,7 +77,10 @@ async function isOfflineBuild(archive: string): Promise<boolean> {
     return stdout.split("\n").includes("offline-build");
 }
 
-/** Verifies an image archive and returns a symlink to it. skopeo would cut the real path at the colon in its name. */
+/**
+ * Verifies an image archive and returns a symlink to it. The symlink is needed because the archive's name contains a
+ * colon, which skopeo treats as the end of the path.
+ */
 function linkArchive(from: string, { name }: NeededImage, folder: string): string {
     const path = `images/${name}.tar`;
     if (!isIntact(from, { path })) {

@@ -14,7 +14,7 @@ export const prepareCommand: CommandDefinition = {
         ["--offline -- npx mocha test/e2e/cluster.test.ts", "Run tests with software built from source"],
         ["--list-software amd64 --kubernetes 1.36.4", "List the files and images of a Kubernetes version"],
     ],
-    exitCodes: { 0: "success", 1: "the preparation failed; otherwise the exit code is the program's" },
+    exitCodes: { 0: "success", 1: "the preparation failed (if the program runs, its exit code is returned)" },
     errorCode: 1,
     isHidden: true,
     configure(command) {
@@ -22,8 +22,8 @@ export const prepareCommand: CommandDefinition = {
         command
             .argument("[program...]", "the program and its arguments, after --")
             .option("--kubernetes <version...>", "also fetch these Kubernetes versions for local clusters")
-            .option("--plugins-on-path", "put the plugins of an offline build on PATH")
-            .option("--addons", "with --list-software, list the software of the stack's addons instead")
+            .option("--plugins-on-path", "add the Pulumi plugins built by --offline to PATH")
+            .option("--addons", "make --list-software list only the files and images of the stack's addons")
             .addOption(
                 new Option(
                     "--list-software <architecture>",

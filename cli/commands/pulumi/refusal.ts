@@ -7,10 +7,10 @@ export function refusalOf(args: readonly string[], stackName: string | undefined
     // The CLI appends its own --stack flag, which would silently override one given here.
     const stackFlag = own.find((argument) => /^(--stack(=|$)|-[defjry]*s)/.test(argument));
     if (stackFlag !== undefined) {
-        return `${stackFlag} cannot follow a pulumi command; put --stack NAME before that command, or set PULUMI_STACK=NAME`;
+        return `${stackFlag} cannot follow the pulumi subcommand; put --stack NAME first, as in npm run pulumi -- --stack NAME preview, or set PULUMI_STACK=NAME`;
     }
     if (stackName !== undefined && / stack (-.* )?rename /.test(` ${own.join(" ")} `)) {
-        return `stack rename is refused: .state/${stackName} and the default of clusterName depend on the stack's name. Nothing was changed. Set clusterName to the cluster's present name, then follow "Rename a stack" in docs/tasks/state.md`;
+        return `stack rename is refused: .state/${stackName} and the default clusterName depend on the stack's name. Nothing was changed. Set clusterName to the cluster's current name, then follow "Rename a stack" in docs/tasks/state.md`;
     }
     return undefined;
 }

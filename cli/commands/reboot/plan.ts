@@ -8,12 +8,15 @@ import { reportOf, type Observation } from "../../health/observation";
 /** The drain reason that is recorded on the Node object. */
 export const reason = "reboot";
 
-/** Only problems in these areas block a reboot. Others, such as an expiring certificate, are not made worse by one. */
+/**
+ * Only problems in these sections of the status report block a reboot. Rebooting does not worsen other problems, such
+ * as an expiring certificate.
+ */
 const blockingSections: readonly Section[] = ["cluster", "nodes", "etcd", "load balancers"];
 
 /**
- * The machines to reboot, in order: the named ones, else those that need it. A node that an interrupted run left
- * drained comes first. Throws for an unknown name.
+ * The machines to reboot, in order. If `named` is empty, selects the machines that need a reboot. If an interrupted run
+ * left a node drained, that node comes first. Throws for an unknown name.
  */
 export function queueOf(described: Described, seen: Observation, named: readonly string[] | "all"): DescribedMachine[] {
     const machines = described.machines.filter((machine) => !isInFront(machine));
@@ -43,7 +46,7 @@ export function obstacles(described: Described, seen: Observation): string[] {
     const drained = (valueOf(seen.api)?.nodes ?? []).filter(({ drainedFor }) => drainedFor !== undefined);
     return [
         ...problemsIn(blockingSections, described, seen),
-        ...drained.map(({ name }) => `${name}: is still drained by a reboot or pulumi up that has not finished`),
+        ...drained.map(({ name }) => `${name}: is still drained, because a reboot or pulumi up has not finished`),
     ];
 }
 

@@ -59,7 +59,7 @@ function etcdOf({ described, say }: Target): Etcd {
             Promise.all(
                 described.etcdMembers.map(async (name) => {
                     const report = valueOf(await askMachine(machineNamed(described, name)));
-                    return { name, ...etcdMember(report?.etcd ?? { error: "no report over SSH" }) };
+                    return { name, ...etcdMember(report?.etcd ?? { error: "status unavailable over SSH" }) };
                 }),
             ),
         act(name, action) {

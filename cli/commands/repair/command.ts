@@ -6,7 +6,7 @@ export const repairCommand: CommandDefinition = {
     name: "repair",
     summary: "restore deleted, edited or stopped parts of the cluster",
     description:
-        "Shows how it would restore the configured state, asks for confirmation, and changes only what is wrong. It deletes no data. For problems with Kubernetes objects that you created, it only prints advice.",
+        "Lists the repairs needed to restore the configured state, asks for confirmation, and changes only what is wrong. This command deletes no data. For problems with Kubernetes objects that you created, it only prints advice.",
     examples: [
         ["--stack prod", "Show the repairs, and ask before making them"],
         ["--dry-run", "Only show the repairs"],

@@ -33,7 +33,10 @@ export async function freeEtcd(etcd: Etcd): Promise<void> {
     await etcd.act(first, "disarm");
 }
 
-/** Waits until all members are healthy except for NOSPACE. A member serves no request while it is defragmented. */
+/**
+ * Waits until all etcd members are healthy, ignoring the NOSPACE alarm. This protects the quorum, because a member
+ * cannot serve requests while it is being defragmented.
+ */
 async function healthyMembers(etcd: Etcd): Promise<Members> {
     for (let check = 1; ; check += 1) {
         const members = await etcd.members();

@@ -38,7 +38,7 @@ export function describeFix(fix: Fix): string {
         case "etcd":
             return "compact etcd, defragment one member at a time, and clear the NOSPACE alarm";
         case "node":
-            return `set the configured labels and taints of ${fix.machine}`;
+            return `apply the configured labels and taints to ${fix.machine}`;
         case "pod":
             return `recreate the pod ${fix.namespace}/${fix.name}`;
         case "object":

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Performs one repair on a machine, for damage that rerunning the scripts of `pulumi up` cannot fix.
+# Performs one repair on a machine. Used for problems that cannot be fixed by rerunning the setup scripts.
 : "${DO:?}" "${TARGET?}"
 
 main() {
@@ -16,7 +16,7 @@ main() {
   esac
 }
 
-# Does not wait for the unit, because etcd reports its start only once it has a quorum.
+# Starts a systemd unit without waiting for it, because etcd does not signal readiness until it has a quorum.
 start_unit() {
   systemctl unmask --quiet "$TARGET"
   systemctl reset-failed "$TARGET" 2>/dev/null || true
@@ -24,8 +24,9 @@ start_unit() {
   systemctl start --no-block "$TARGET"
 }
 
-# Registers a deleted Node again, once Kubernetes has deleted its pods (after about a minute). Removes flannel's bridge,
-# because the new Node gets a different podCIDR and pods cannot start while the bridge has the old one.
+# Re-registers a deleted Node. First waits for its old pods to be garbage-collected, which takes about a minute. Removes
+# flannel's bridge, because the new Node gets a different podCIDR and pods cannot start while the bridge has the old
+# one.
 register_node() {
   ! as_kubelet get node "$NODE" >/dev/null 2>&1 || return 0
   wait_for 180 "the pods of the deleted Node to be removed" has_no_pods ||
@@ -37,7 +38,7 @@ register_node() {
   fi
   systemctl restart kubelet
   wait_for 120 "the kubelet to register its Node" as_kubelet get node "$NODE" ||
-    fail "the kubelet does not register its Node: $LAST_SEEN" "$(last_words kubelet)" "see journalctl -u kubelet"
+    fail "the kubelet did not register its Node: $LAST_SEEN" "$(last_words kubelet)" "see journalctl -u kubelet"
 }
 
 has_no_pods() {
@@ -54,8 +55,8 @@ direct_kubectl() {
   KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl NO_PROXY="*" no_proxy="*" kubectl --request-timeout 10s "$@"
 }
 
-# Uses a certificate of the group system:masters, which bypasses RBAC. The certificate expires after five minutes and is
-# never written to disk.
+# Recreates the ClusterRoleBinding kubeadm:cluster-admins. Authenticates with a client certificate for the group
+# system:masters, which bypasses RBAC. The certificate expires after five minutes and is never written to disk.
 grant_admin() {
   local config
   config=$(kubeadm kubeconfig user --client-name pulumi-kubeadm-repair --org system:masters --validity-period 5m \

@@ -43,7 +43,10 @@ export async function repairLoop(cluster: Repairable): Promise<number> {
     return Math.max(exitCodes[health], succeeded ? 0 : exitCodes.wrong);
 }
 
-/** Checks until the cluster is healthy, or until two checks in a row find the same new things to repair. */
+/**
+ * Polls the cluster until it is healthy, at most `checks` times. Stops early if two consecutive checks call for the
+ * same fixes, and those fixes have not been tried yet.
+ */
 async function awaitRecovery(
     cluster: Repairable,
     attempted: readonly Finding[],

@@ -49,7 +49,7 @@ async function refuseOtherChanges({ stack }: Target, urns: readonly string[]): P
     const preview = await previewStack(stack);
     const { refused } = reviewOf(stack.name, preview);
     if (refused.length > 0 || preview.plan === undefined) {
-        throw new Error(["the repair did not run pulumi up, because the preview fails:", ...refused].join("\n  "));
+        throw new Error(["the repair did not run pulumi up, because the preview failed:", ...refused].join("\n  "));
     }
     const pending = pendingChanges(preview);
     if (pending.length > 0) {

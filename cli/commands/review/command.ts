@@ -10,7 +10,7 @@ export const reviewCommand: CommandDefinition = {
     description: "Shows what pulumi up would do to each machine. Changes nothing.",
     examples: [
         ["--stack prod", "Review the edited configuration"],
-        ["--markdown --save review.json", "Write a pull request comment, and save the review for up --reviewed"],
+        ["--markdown --save review.json", "Print the review as Markdown, and save it for use with up --reviewed"],
     ],
     exitCodes: {
         0: "the update can be applied",

@@ -11,7 +11,7 @@ export const statusCommand: CommandDefinition = {
     examples: [
         ["--stack prod", "Show the health of nodes, etcd, load balancers and certificates"],
         ["--json --certificate-days 60", "Print JSON, and report certificates that expire within 60 days"],
-        ["--upgrade-to 1.37.3", "Also report what would stop this upgrade"],
+        ["--upgrade-to 1.37.3", "Also report what would block an upgrade to that version"],
         ["--format prometheus", "Print metrics for the textfile collector of node_exporter"],
     ],
     exitCodes: { 0: "healthy", 1: "something is wrong", 2: "no problem was found, but something could not be checked" },
@@ -21,10 +21,10 @@ export const statusCommand: CommandDefinition = {
         command
             .option("--json", "print only JSON")
             .addOption(new Option("--format <format>", "the output format").choices(formats).conflicts("json"))
-            .option("--upgrade-to <version>", "also report what would stop an upgrade to this Kubernetes version")
+            .option("--upgrade-to <version>", "also report what would block an upgrade to this Kubernetes version")
             .option(
                 "--certificate-days <days>",
-                "report certificates that expire sooner than this",
+                "report certificates that expire within this many days",
                 String(defaultLimits.certificateDays),
             )
             .addOption(new Option("--server <url>", "override the kubeconfig's API server URL").hideHelp());

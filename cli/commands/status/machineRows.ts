@@ -41,7 +41,7 @@ export function backendRows({ machines }: Described, seen: Observation): Backend
         );
 }
 
-/** A row of the certificate table. The kubeconfig's certificate is on no machine, so its `machine` is "cluster". */
+/** A row of the certificate table. For the kubeconfig's client certificate, `machine` is set to "cluster". */
 export interface CertificateRow {
     readonly machine: string;
     readonly file: string;

@@ -30,7 +30,7 @@ export async function showStatus(stack: Stack, options: Options): Promise<number
     const status = withProjectAdvice(stack, statusOf(stack.name, opened.described, seen, options, refusals));
     const file = join(resultsFolder(stack, opened.cluster), "status.html");
     const verdict =
-        upgradeTo !== undefined && status.exitCode === 0 ? `\nNothing stops the upgrade to ${upgradeTo}.\n` : "";
+        upgradeTo !== undefined && status.exitCode === 0 ? `\nNothing blocks the upgrade to ${upgradeTo}.\n` : "";
     const formats = {
         text: () => `${text(status)}${verdict}\npage: ${displayPath(stack, file)}\n`,
         json: () => `${JSON.stringify(status, undefined, 2)}\n`,

@@ -3,7 +3,7 @@ import type { CertificateRow } from "./machineRows";
 import type { MemberRow } from "./nodeRows";
 import type { Status } from "./status";
 
-/** A section of the status as text in rows and columns. */
+/** One table of the status report, such as the nodes or the certificates. */
 export interface Table {
     readonly title: string;
     /** The column headings. The first column holds the machine's name. */
@@ -15,7 +15,7 @@ type Row = Table["rows"][number];
 
 const longestTable = 40;
 
-/** Splits the rows into shown and collapsed ones. Only a long table collapses its healthy rows. */
+/** Chooses which rows to show. If a table has more than `longestTable` rows, its healthy rows are collapsed. */
 export function split({ rows }: Table): { readonly shown: readonly Row[]; readonly healthy: readonly Row[] } {
     return rows.length <= longestTable
         ? { shown: rows, healthy: [] }
@@ -25,7 +25,7 @@ export function split({ rows }: Table): { readonly shown: readonly Row[]; readon
           };
 }
 
-/** The sections of the status that have rows. */
+/** Builds the tables of the status report, omitting empty ones. */
 export function tables(status: Status): Table[] {
     return [
         nodes(status),

@@ -31,7 +31,7 @@ export function upgradeFindings(to: string, facts: Facts, described: Described, 
     return [...versionChangeProblems(from, to), ...oldEtcd, ...new Set(settings)].map((text) => {
         const [problem = "", ...advice] = text.split("; ");
         const what = `the upgrade to ${to} would be refused: ${problem}`;
-        const repair = advice.join("; ") || "change this setting before the upgrade, or with it";
+        const repair = advice.join("; ") || "change this setting before the upgrade, or in the same update";
         return { severity: "wrong", section: "risks", subject: "cluster", what, repair };
     });
 }

@@ -7,7 +7,7 @@ export const upCommand: CommandDefinition = {
     name: "up",
     summary: "create or update the cluster (npm start)",
     description:
-        "Checks this computer, installs what is missing, runs pulumi up and writes the kubeconfig. If platform is 'hosts' or 'aws' and it runs in a terminal, it first shows the planned changes and asks before an irreversible change.",
+        "Checks this computer, installs what is missing, runs pulumi up and writes the kubeconfig. When run in a terminal with platform 'hosts' or 'aws', this command first shows the planned changes, and asks for confirmation if any is irreversible.",
     examples: [
         ["", "Create the cluster of stack dev"],
         ["--stack prod --reviewed review.json", "Apply exactly what was reviewed"],
@@ -22,7 +22,7 @@ export const upCommand: CommandDefinition = {
             .argument("[flags...]", "passed to pulumi up")
             .allowUnknownOption()
             .option("-y, --yes", "skip the review and the confirmation prompt")
-            .option("--reviewed <file>", "update only if the changes match this file, written by review --save")
+            .option("--reviewed <file>", "update only if the changes match this saved review (see review --save)")
             .addOption(new Option("--dry-run").hideHelp());
         addSourceOptions(command);
     },

@@ -29,7 +29,7 @@ export async function up(stack: Stack, options: UpOptions, args: readonly string
     requireProgram(stack, "up");
     requireStackFile(stack);
     if (options.dryRun) {
-        throw new Error("npm start has no --dry-run; npm run review shows what the update would do");
+        throw new Error("npm start has no --dry-run; to preview the update, run npm run review");
     }
     const flags = args.filter((flag) => flag !== "--yes=true");
     const hasYesFlag = options.yes === true || flags.length < args.length;

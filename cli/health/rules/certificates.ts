@@ -51,7 +51,7 @@ const renewals: readonly (readonly [RegExp, string])[] = [
     [/^kubeconfig$/, "to reissue the certificate, run npm start in the last month before it expires"],
     [
         /\/kubelet-[a-z]+-current\.pem$/,
-        "the kubelet should renew this certificate automatically; see journalctl -u kubelet for the cause",
+        "the kubelet should renew this certificate automatically; to see why it has not, run journalctl -u kubelet",
     ],
     [/\/(?:[a-z-]*-)?ca(?:-signer)?\.crt$/, "rotate all keys before the CA expires (docs/tasks/keys.md)"],
     [

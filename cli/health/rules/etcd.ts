@@ -135,7 +135,7 @@ function listFindings({ etcdMembers }: Described, answering: readonly [string, E
 /** Reports members with different leaders or cluster ids, since they do not hold the same data. */
 function disagreements(answering: readonly [string, EtcdMember][]): Finding[] {
     const finding = { severity: "wrong", section: "etcd", subject: "cluster" } as const;
-    const repair = "check the network between the members, and their logs";
+    const repair = "check the etcd logs and the network between the members";
     const clusters = new Set(answering.map(([, { clusterId }]) => clusterId));
     const leaders = new Set(answering.map(([, { leaderId }]) => leaderId).filter((id) => id !== "" && id !== "0"));
     return [

@@ -85,8 +85,8 @@ export const installationRule: Rule = (described, seen) =>
     });
 
 /**
- * The fixes that restore a missing file. There are none for a flannel file while flannel's pod is not ready: the pod is
- * then the cause, and other rules report it.
+ * The fixes that restore a missing file. flannel's files are restored by recreating its pod. If that pod is not ready,
+ * no fix is offered, since the pod is the real problem and another check reports it.
  */
 function restore(path: string, machine: DescribedMachine, seen: Observation): Fix[] {
     if (flannelFiles.includes(path)) {

@@ -29,7 +29,7 @@ export const lostMachineRule: Rule = (described, seen) => {
     });
 };
 
-/** Whether a machine was wiped: it has no certificates, no saved checksums and no file marking it as in a cluster. */
+/** Whether a machine was wiped: its certificates, saved file checksums and cluster marker file are all missing. */
 function isBlank({ claimsMachines }: Described, seen: Observation, name: string): boolean {
     const report = claimsMachines && reportOf(seen, name);
     return (
@@ -42,7 +42,7 @@ function isBlank({ claimsMachines }: Described, seen: Observation, name: string)
 
 function advice({ name, machineName = name }: DescribedMachine, hasQuorum: boolean): string {
     return hasQuorum
-        ? `add ${machineName} to the "replace" list and run npm start, which sets it up again; its earlier data is not restored`
+        ? `add ${machineName} to the "replace" list and run npm start to set the machine up again; its previous data is not restored`
         : "etcd has lost its quorum, so replacing machines cannot help; copy a snapshot to this computer and set restoreFrom, " +
               "which resets all machines and loses what was written after the snapshot (docs/tasks/backup-and-restore.md)";
 }

@@ -22,7 +22,7 @@ export const networkRule: Rule = (described, seen) => {
         .map(({ node }) => node);
     const isDnsDown = nodes.length > 1 && nodes.every(({ network }) => !network.hasDns);
     return [
-        ...(isDnsDown ? [noDns("cluster", "cluster DNS does not respond on any node")] : []),
+        ...(isDnsDown ? [noDns("cluster", "no node can reach cluster DNS")] : []),
         ...nodes.flatMap(({ name, network }) => [
             ...(described.hasFlannel ? staleBridge(name, seen) : []),
             ...(described.hasKubeProxy && !network.hasServices ? [withoutRules(name, "Services", kubeProxy)] : []),
@@ -30,7 +30,7 @@ export const networkRule: Rule = (described, seen) => {
                 ? [withoutRules(name, "external networks", flannel)]
                 : []),
             ...(enforcing.includes(name) && !network.hasPolicies ? [notEnforced(name)] : []),
-            ...(network.hasDns || isDnsDown ? [] : [noDns(name, "cluster DNS does not respond on this node")]),
+            ...(network.hasDns || isDnsDown ? [] : [noDns(name, "this node cannot reach cluster DNS")]),
         ]),
     ];
 };
@@ -68,7 +68,7 @@ function notEnforced(node: string): Finding {
         subject: node,
         what: "NetworkPolicies are not enforced on this node",
         repair:
-            "npm run kubectl -- logs --namespace kube-system --selector k8s-app=network-policies --container network-policies " +
+            "for the cause, run npm run kubectl -- logs --namespace kube-system --selector k8s-app=network-policies --container network-policies " +
             "--prefix; the node may lack the kernel module nft_queue",
     };
 }

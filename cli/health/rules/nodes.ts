@@ -31,7 +31,7 @@ export const nodeRule: Rule = (described, seen) => {
 
 /**
  * Reports an API server that does not respond. If no machine responds either, this computer may be offline, so the
- * severity is only "unknown".
+ * severity is "unknown" instead of "wrong".
  */
 function apiFindings(described: Described, seen: Observation): Finding[] {
     const { api, isCutOff, machines } = seen;
@@ -43,7 +43,7 @@ function apiFindings(described: Described, seen: Observation): Finding[] {
     );
     if (api.problem.includes(" answered 403") && controlPlane !== undefined) {
         const what =
-            "the admin kubeconfig is denied: the ClusterRoleBinding kubeadm:cluster-admins was deleted or edited";
+            "the admin kubeconfig is denied access: ClusterRoleBinding kubeadm:cluster-admins was deleted or edited";
         const fix: Fix = { kind: "machine", machine: controlPlane.name, action: "grant-admin" };
         return [{ severity: "wrong", section: "cluster", subject: "cluster", what, ...repairedBy([fix]) }];
     }
@@ -68,7 +68,7 @@ function unlistedNodes(described: Described, nodes: readonly NodeObject[], at: D
             const removal = `npm run kubectl -- delete node ${node.name}`;
             if (!described.autoscalingPools.includes(node.selfJoinedFor)) {
                 const what = "is a node of the cluster, but not in the configuration";
-                const repair = `if pulumi up was interrupted, run npm start; otherwise find out who added the node; if its machine no longer exists: ${removal}`;
+                const repair = `if pulumi up was interrupted, run npm start; otherwise find out who added the node; if its machine no longer exists, run ${removal}`;
                 return [{ ...finding, what, repair }];
             }
             if (!node.isReady) {

@@ -47,7 +47,10 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
     ];
 };
 
-/** Whether an object should exist. False if metrics-server.sh or settle-dns.sh deliberately does not create it. */
+/**
+ * Whether an object should exist. The bundled metrics-server is skipped if the cluster has another one. Per-node
+ * CoreDNS is skipped if CoreDNS is scaled to 0 or has a PodDisruptionBudget that does not work with DaemonSets.
+ */
 function isExpected({ step }: OwnedObject, live: Objects): boolean {
     if (step.startsWith("metrics-server-")) {
         const service = live.get(metricsApiPath)?.spec?.service;
@@ -60,8 +63,8 @@ function isExpected({ step }: OwnedObject, live: Objects): boolean {
 
 function objectFindings(object: OwnedObject, live: LiveObject | undefined): Finding[] {
     const { title, path, step, manager } = object;
-    // For objects that kubeadm created, also rerun the Pulumi Command `dns`. It deploys CoreDNS on each node and waits
-    // until kubeadm's addons are ready.
+    // After restoring an object that kubeadm created, also rerun settle-dns.sh (the Pulumi resource "dns"). That script
+    // deploys CoreDNS on each node and waits until kubeadm's addons are ready.
     const steps = manager === "kubeadm" ? [step, "dns"] : [step];
     const fixes: Fix[] = [{ kind: "object", path }, ...steps.map((name) => ({ kind: "step" as const, name }))];
     if (live === undefined) {
@@ -87,16 +90,16 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
     const what = `${title} was edited: ${changes.slice(0, 3).join(", ")}${more}`;
     if (path === corefilePath) {
         const repair =
-            "updates keep this edit; to discard it: npm run kubectl -- delete configmap --namespace kube-system coredns; npm run repair";
+            "pulumi up preserves this edit; to discard it, run npm run kubectl -- delete configmap --namespace kube-system coredns, then npm run repair";
         return [{ ...drift, severity: "note", what, repair }];
     }
-    const advice = "to keep the edit, add it to the stack configuration, or a repair or update may overwrite it";
+    const advice = "to keep the edit, add it to the stack configuration; otherwise a repair or update may overwrite it";
     return [{ ...drift, what, ...repairedBy(fixes, advice) }];
 }
 
 /**
- * Reports unavailable pods in a workload that was installed from a Helm chart or manifest. The severity is only "note"
- * if at least one pod is available.
+ * Reports unavailable pods in a workload that was installed from a Helm chart or manifest. If at least one pod is
+ * available, the severity is lowered to "note".
  */
 function unavailableWorkload({ title, manager, manifest }: OwnedObject, live: LiveObject | undefined): Finding[] {
     if (live === undefined || manager !== fieldManager || !workloadKinds.includes(manifest.kind)) {
@@ -111,7 +114,7 @@ function unavailableWorkload({ title, manager, manifest }: OwnedObject, live: Li
 
 function stoppedDns(live: Objects): Finding[] {
     const repair =
-        "unless another DNS server replaces it: npm run kubectl -- scale deployment --namespace kube-system coredns --replicas 2";
+        "unless you have replaced CoreDNS with another DNS server, run npm run kubectl -- scale deployment --namespace kube-system coredns --replicas 2";
     return live.get(corednsPath)?.spec?.replicas === 0
         ? [{ ...drift, severity: "note", what: "CoreDNS is scaled to 0", repair }]
         : [];

@@ -8,7 +8,7 @@ import type { Rule } from "./rule";
 const gibibyte = 1024 ** 3;
 /**
  * Thresholds for free disk space. A disk is reported when less than 20% is free, before the kubelet starts to evict
- * pods at 15%. If at least 10 GiB is still free, the severity is only "note".
+ * pods at 15%. If at least 10 GiB is still free, the severity is lowered to "note".
  */
 const leastFree = { ratio: 0.2, bytes: 10 * gibibyte, inodeRatio: 0.1 };
 const skewSeconds = 5;
@@ -26,7 +26,7 @@ const objects: Rule = (described, { risks = { value: [] } }, { upgradeTo }) => {
     const finding = { section: "risks", subject: "cluster" } as const;
     if ("problem" in risks) {
         const what = `webhooks, PodDisruptionBudgets and APIServices could not be read: ${risks.problem}`;
-        return [{ ...finding, severity: "unknown", what, repair: "check the API servers" }];
+        return [{ ...finding, severity: "unknown", what, repair: "check that the API servers are healthy" }];
     }
     return risks.value.map((risk) => {
         const stops = upgradeTo !== undefined && stopsUpgrade(risk, versionOf(described), upgradeTo);
@@ -53,7 +53,7 @@ function space(subject: string, { mount, bytes, freeBytes, inodes, freeInodes }:
     return shortages.length === 0 ? [] : [{ severity, section: "risks", subject, what, repair }];
 }
 
-/** Compares each clock with the median of all clocks, including that of this computer. */
+/** Reports clock skew. The reference time is the median of the machines' clocks and this computer's clock. */
 function clocks({ machines }: Described, seen: Observation): Finding[] {
     const measured = machines.flatMap(({ name }) => {
         const offset = reportOf(seen, name)?.clockOffset;

@@ -2,7 +2,7 @@ import type { Finding } from "../finding";
 import { reportOf } from "../observation";
 import type { Rule } from "./rule";
 
-/** Reports a virtual address that no machine holds, or that several hold because VRRP between them is blocked. */
+/** Reports if no machine holds the API server's virtual IP, or if several do because VRRP traffic is blocked. */
 export const virtualAddressRule: Rule = ({ machines }, seen) => {
     const sharing = machines.flatMap(({ name }) => {
         const has = reportOf(seen, name)?.hasVirtualAddress;

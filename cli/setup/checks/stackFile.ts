@@ -44,7 +44,7 @@ export function readStackFile(stack: string, saved: string): StackFile {
         }
         const encrypted = own.map(([name]) => name).filter((name) => hasSecret(own, name));
         const { problems } = error;
-        // Only Pulumi can decrypt these values, so they cannot be checked here.
+        // Ignore errors about encrypted config values, since only Pulumi can decrypt them.
         return { problems: problems.filter((problem) => !encrypted.some((name) => problem.startsWith(`${name}:`))) };
     }
 }

@@ -30,7 +30,7 @@ export function parseDocuments(text: string): SourceDocument[] {
     return documents;
 }
 
-/** Parses YAML as Kubernetes does: version 1.1, without timestamps and base-60 numbers. */
+/** Parses YAML 1.1 as Kubernetes does: values that look like timestamps or base-60 numbers stay strings. */
 function parseYaml(given: string): Json[] {
     const text = withUnixLineEnds(given);
     const customTags = (tags: Tags): Tags =>

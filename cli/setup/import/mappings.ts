@@ -65,7 +65,7 @@ const withoutKubeProxy: Outcome = {
 const cluster: Mappings = {
     kubernetesVersion: (value) =>
         /^(stable|latest)/.test(text(value))
-            ? { skipped: "is a release channel; set a full version, or leave the key out for the default" }
+            ? { skipped: "is a release channel; set a full version, or omit kubernetesVersion to use the default" }
             : { to: ["kubernetesVersion"], value: text(value).replace(/^v/, "") },
     clusterName: to("*"),
     controlPlaneEndpoint: to("*"),
@@ -84,13 +84,13 @@ const cluster: Mappings = {
                 to(
                     `extraVolumes.${pod}`,
                     undefined,
-                    "files are not copied; put them on each control plane, or use controlPlaneFiles",
+                    "the files to mount are not imported; put them on each control plane, or use controlPlaneFiles",
                 ),
             ],
         ]),
     ),
     "etcd.local.extraArgs": to("etcdExtraArgs", extraArgs),
-    "etcd.local.extraEnvs": skipped('has no matching key; add an etcd patch to the "patches" key'),
+    "etcd.local.extraEnvs": skipped('has no equivalent config key; add an etcd patch to the "patches" key'),
     "etcd.local.serverCertSANs": to("etcdCertSANs"),
     "etcd.local.peerCertSANs": to("etcdCertSANs"),
     "etcd.local.dataDir": always("/var/lib/etcd"),
@@ -132,7 +132,7 @@ function registration(role: "controlPlane" | "worker", node: string): Mappings {
         "nodeRegistration.taints": to(`${role}Taints`, taintList, forRole),
         "nodeRegistration.criSocket": containerdSocket,
         "nodeRegistration.imagePullPolicy": always("IfNotPresent"),
-        "nodeRegistration.imagePullSerial": unneeded("images are pulled in parallel"),
+        "nodeRegistration.imagePullSerial": unneeded("pulumi-kubeadm always pulls images in parallel"),
         "nodeRegistration.ignorePreflightErrors": skipped("preflight checks cannot be turned off"),
         "nodeRegistration.kubeletExtraArgs": (value) => ({ fields: extraArgs(value) }),
         "nodeRegistration.kubeletExtraArgs.container-runtime-endpoint": containerdSocket,
@@ -142,7 +142,7 @@ function registration(role: "controlPlane" | "worker", node: string): Mappings {
         "nodeRegistration.kubeletExtraArgs.provider-id": to(`nodes.${node}.kubeletExtraArgs.*`),
         "nodeRegistration.kubeletExtraArgs.register-with-taints": to(`${role}Taints`, taintList, forRole),
         "nodeRegistration.kubeletExtraArgs.*": to("kubeletExtraArgs.*", undefined, "now applies to all nodes"),
-        "patches.directory": skipped('files are not copied; put their contents into the "patches" key'),
+        "patches.directory": skipped('patch files are not imported; put their contents into the "patches" key'),
         skipPhases: (value) => ({ fields: Object.fromEntries([value].flat().map((phase) => [text(phase), true])) }),
         "skipPhases.addon/kube-proxy": () => withoutKubeProxy,
         "skipPhases.*": skipped("this phase cannot be skipped"),

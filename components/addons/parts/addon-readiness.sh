@@ -30,7 +30,8 @@ addon_workloads() {
     awk '/ by .*kubeadm / {print ($4 != "kube-proxy"), $1, $2, $3, $4}' | sort --stable --key 1,1 | cut -d' ' -f2-
 }
 
-# kube-proxy may have no probe, so its pod counts as ready for a moment before it crashes.
+# Like addon_is_ready, but checks kube-proxy again after 3 s. kube-proxy may have no readiness probe, so even a crashing
+# pod can briefly appear ready.
 addon_stays_ready() {
   addon_is_ready "$@" || return 1
   [[ $3 == kube-proxy ]] || return 0
@@ -51,7 +52,7 @@ addon_is_ready() {
   ((SECONDS >= began + 20)) || is_early=1
   nodes=$(kubectl get nodes --output 'jsonpath={range .items[*]} {.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{end}') || return 1
   if ((updated == 0)); then
-    # A node that is down uses up the rollout's maxUnavailable.
+    # Having no new pod is acceptable if a node is down, since that node counts against the rollout's maxUnavailable.
     [[ $is_early == 0 && ($nodes == *=False* || $nodes == *=Unknown*) ]] || ! echo "no new pod was created"
     return
   fi

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Applies an addon's manifest without losing manual edits.
+# Applies an addon's manifest, and backs up manually edited objects before overwriting them.
 
 # apply_addon NAME MANIFEST: applies the manifest. If that would overwrite someone else's changes, it first saves a copy
 # of the live objects.

@@ -29,7 +29,7 @@ export interface AdminClient {
     saveEdits(objects: readonly KubernetesObject[]): Promise<void>;
     download(files: readonly PinnedFile[]): Promise<string[]>;
     helmUpgrade(release: ChartRelease, flags: readonly string[]): Promise<void>;
-    /** Yields once for each attempt, with pauses, until the time is up. */
+    /** Drives a retry loop: yields once per attempt and pauses between attempts, until `seconds` have passed. */
     attempts(seconds: number): AsyncIterable<{ readonly isLast: boolean }>;
     progress(line: string): void;
     warn(line: string): void;
@@ -40,7 +40,10 @@ export interface AdminAccess extends Downloads {
     readonly adminKubeconfig: pulumi.Output<string>;
 }
 
-/** Runs kubectl and Helm on the admin machine. Messages start with `name`, and are shown beside `resource`. */
+/**
+ * Returns a client that runs kubectl and Helm over SSH on the machine `access.admin`. Its log messages start with
+ * `name`, and Pulumi shows them beside `resource`.
+ */
 export function adminClient(
     name: string,
     access: AdminAccess,
@@ -63,7 +66,8 @@ export function adminClient(
             KUBECONFIG_TEXT,
         });
     const downloading = (files: readonly PinnedFile[]): Values => ({
-        // The scripts take one lock per NODE value. Use the machine's name, so that its downloads never overlap.
+        // NODE determines which lock a script takes. Use the machine's name, so that only one script at a time
+        // downloads files on that machine.
         NODE: admin.name,
         PINS: files.map(({ sha256 }) => sha256),
         ...downloadValues({ ...access, downloads: [...helmDownloads, ...fileDownloads(files)] }),

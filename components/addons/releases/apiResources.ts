@@ -2,7 +2,7 @@ import { crdKind, groupKind, type KubernetesObject, referenceTo } from "./object
 
 interface ApiResource {
     readonly plural: string;
-    /** The preferred version. */
+    /** The API server's preferred version for this kind, such as `apps/v1`. */
     readonly apiVersion: string;
     readonly isNamespaced: boolean;
 }
@@ -22,7 +22,10 @@ export function parseApiResources(table: string): ApiResources {
     );
 }
 
-/** Gives each object the namespace that it has in the cluster. Objects of an unknown kind are left out. */
+/**
+ * Sets the namespace of namespaced objects to `fallback` if they have none, and clears it on cluster-scoped objects.
+ * Objects of an unknown kind are left out.
+ */
 export function withNamespaces(
     objects: readonly KubernetesObject[],
     fallback: string,
@@ -47,7 +50,7 @@ export function withNamespaces(
     });
 }
 
-/** A reference to an object, with its API path. Both use an API version that the cluster serves. */
+/** An object reference and the object's URL path in the API, both with an API version that the cluster serves. */
 export interface Located {
     readonly object: KubernetesObject;
     readonly path: string;

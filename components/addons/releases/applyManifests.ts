@@ -90,7 +90,7 @@ async function objectsOf(
         release,
     );
     let unknown: string[] = [];
-    // An operator that was installed just before may still be creating its CRDs.
+    // Retry, because a newly installed Kubernetes operator may still be creating its CRDs.
     for await (const { isLast } of api.client.attempts(Math.min(60, release.timeoutSeconds))) {
         const placed = withNamespaces(objects, namespace, api.served);
         const known = new Set(placed.map(groupKind));

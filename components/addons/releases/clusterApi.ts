@@ -4,7 +4,7 @@ import { type KubernetesObject, referenceTo } from "./objects";
 import { deletionRounds, type ReleaseRecord } from "./ownership";
 import { fieldManager, ownerKey } from "./release";
 
-/** The kubectl operations that install and remove releases. */
+/** The kubectl operations needed to install and remove charts and manifests. */
 export class ClusterApi {
     /** The kinds that the API server listed in the last call of `discover`. */
     served: ApiResources = new Map();

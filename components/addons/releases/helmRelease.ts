@@ -20,7 +20,7 @@ export async function installChart(release: ChartRelease, api: ClusterApi): Prom
     if ((await api.get([namespaceObject(namespace)])).length === 0) {
         await api.apply([namespaceObject(namespace)], false);
     }
-    // Mark PVCs, PVs, CRDs and namespaces to be kept. Helm would delete them if the chart no longer renders them.
+    // Annotate PVCs, PVs, CRDs and namespaces so that Helm keeps them even if the chart no longer renders them.
     const retained = await api.get(objectsOf(before, namespace, api).filter(isRetained));
     await api.annotate(
         retained.filter((object) => isOwn(record, object)),

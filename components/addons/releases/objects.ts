@@ -89,7 +89,7 @@ function objectsIn(value: unknown, position: string): KubernetesObject[] {
     return [value as KubernetesObject];
 }
 
-/** Such as "Deployment.apps"; the same for all API versions. */
+/** An object's kind and API group, without the version, such as "Deployment.apps". */
 export function groupKind({ apiVersion, kind }: Pick<KubernetesObject, "apiVersion" | "kind">): string {
     return `${kind}.${apiVersion.replace(/\/?[^/]*$/, "")}`;
 }
@@ -98,12 +98,12 @@ export function idOf(object: KubernetesObject): string {
     return `${groupKind(object)} ${object.metadata.namespace ?? ""} ${object.metadata.name}`;
 }
 
-/** Such as "Deployment kube-system/coredns". */
+/** An object's display name, such as "Deployment kube-system/coredns". */
 export function titleOf({ kind, metadata: { namespace, name } }: Pick<KubernetesObject, "kind" | "metadata">): string {
     return `${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`;
 }
 
-/** Only the fields that identify the object. */
+/** Returns a copy of the object with only its apiVersion, kind, name and namespace. */
 export function referenceTo({ apiVersion, kind, metadata: { namespace, name } }: KubernetesObject): KubernetesObject {
     return { apiVersion, kind, metadata: namespace === undefined ? { name } : { name, namespace } };
 }

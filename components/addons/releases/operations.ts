@@ -33,7 +33,7 @@ export async function installRelease(release: Release, client: AdminClient): Pro
     }
 }
 
-/** Removes all recorded releases except those named, newest first. */
+/** Removes the charts and manifests that this program installed and that are not in `names`, newest first. */
 export async function removeOtherReleases(names: readonly string[], client: AdminClient): Promise<void> {
     const api = new ClusterApi(client);
     await api.discover();

@@ -3,7 +3,10 @@ import { compareVersions } from "../../../config/values/version";
 import { crdKind, groupKind, idOf, type KubernetesObject, without } from "./objects";
 import { fieldManager, ownerKey } from "./release";
 
-/** What a release has applied. It is stored in the cluster, so it is correct after a failed update and after a restore. */
+/**
+ * Records what was applied for one chart or set of manifests. The record is stored in the cluster, so it stays correct
+ * after a failed update or an etcd restore.
+ */
 export interface ReleaseRecord {
     readonly name: string;
     /** Set only for a chart. Helm tracks a chart's objects itself. */

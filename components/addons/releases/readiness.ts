@@ -60,8 +60,8 @@ export function pendingReason(live: KubernetesObject): string | undefined {
 }
 
 /**
- * The nodes that are down or cordoned, if they can explain the unfinished rollouts: each workload must have an
- * available pod, and lack at most one pod per such node. Otherwise empty.
+ * Returns the nodes that are down or cordoned, as the likely cause of unfinished rollouts. Returns an empty list if
+ * they cannot be the only cause: a workload has no available pod, or its missing pods outnumber those nodes.
  */
 export function blockingNodes(pending: readonly KubernetesObject[], nodes: readonly KubernetesObject[]): string[] {
     const away = nodes.filter(

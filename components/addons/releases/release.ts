@@ -20,7 +20,7 @@ interface Common {
 export interface ChartRelease extends Common {
     readonly kind: "chart";
     readonly chart: { readonly download: PinnedFile } | { readonly base64: string };
-    /** Later values override earlier ones. */
+    /** Sets of Helm values. Later sets override earlier ones. */
     readonly values: readonly Readonly<Record<string, unknown>>[];
     /**
      * Relaxes two checks for Cilium: its Helm release may lack the `ownerKey` label, and a mirror may have repackaged
@@ -45,11 +45,11 @@ export interface ManifestRelease extends Common {
 export interface DefaultClass {
     readonly kind: "IngressClass" | "StorageClass";
     readonly name: string;
-    /** Extra overrides to apply if the cluster already has another IngressClass (or StorageClass). */
+    /** Extra overrides to apply if this is not the cluster's only IngressClass (or StorageClass). */
     readonly besideOthers?: readonly Override[];
 }
 
-/** Sets one field of an object; undefined removes it. */
+/** Sets the field at `path` in a Kubernetes object. If `value` is undefined, the field is removed. */
 export interface Override {
     readonly kind: string;
     readonly name: string;
@@ -67,8 +67,8 @@ export const builtIn = {
 } as const;
 
 /**
- * The key that names the owning release: an annotation on applied objects, and a label on Helm releases and on the
- * ConfigMaps that store a `ReleaseRecord`.
+ * The annotation or label that says which addon owns an object. It is an annotation on applied objects, and a label on
+ * Helm releases and on the ConfigMaps that store a `ReleaseRecord`.
  */
 export const ownerKey = "pulumi-kubeadm/addon";
 export const fieldManager = "pulumi-kubeadm-addon";

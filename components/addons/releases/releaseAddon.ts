@@ -26,7 +26,7 @@ export interface ReleaseAddonArgs {
      * because the user's own charts and manifests may also be managed by a GitOps tool.
      */
     readonly builtIn?: boolean;
-    /** What a preview shows. @default the release's source and values */
+    /** The inputs that `pulumi preview` shows for this addon. @default the release's source and values */
     readonly description?: pulumi.Inputs;
     readonly context: ReleaseContext;
     readonly dependsOn: readonly pulumi.Resource[];
@@ -55,7 +55,7 @@ export class ReleaseAddon extends pulumi.ComponentResource {
             opts,
         );
 
-        // An HMAC, because the release includes secrets.
+        // Use an HMAC instead of a plain hash, because the input contains secrets.
         const revision = pulumi
             .all([withoutDependencies(context.pki.encryptionSeed), release])
             .apply(([seed, json]) => createHmac("sha256", seed).update(json).digest("hex").slice(0, 12));
@@ -103,7 +103,7 @@ export function releaseStep(
  */
 const longestDescription = 50_000;
 
-/** The release as YAML for previews, without secrets. */
+/** Describes a chart or a set of manifests as YAML for `pulumi preview`. Secrets are left out. */
 export function describe(release: Release): string {
     const { namespace } = release;
     const sourceOf = ({ path, sha256 }: PinnedFile): object => ({ url: `https://${path}`, sha256 });

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs kubectl for a release, with INPUT on its stdin.
-# If SAVES_EDIT is true, the output is not printed but saved, as a backup of manually edited objects.
+# Runs one kubectl command for a chart or manifest, with INPUT on stdin.
+# If SAVES_EDIT is true, the output is saved as a backup of manually edited objects instead of being printed.
 : "${ARGUMENTS[@]:?}" "${INPUT?}" "${SAVES_EDIT:?}"
 
 main() {

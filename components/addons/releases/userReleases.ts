@@ -88,7 +88,7 @@ function objectsOf(content: Buffer): KubernetesObject[] {
     return objects;
 }
 
-/** Also reads UTF-16, which Windows PowerShell writes when output is redirected. */
+/** Decodes UTF-8 or UTF-16 text. Windows PowerShell writes UTF-16 when output is redirected to a file. */
 function decode(content: Buffer): string {
     const encodings: Readonly<Record<string, string>> = { fffe: "utf-16le", feff: "utf-16be" };
     try {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Helpers for the etcd systemd service on this machine.
 
-# The file that stores the ID of the etcd member that owns the data directory.
+# This file records which etcd member (by ID) owns the data directory.
 readonly member_record=/var/lib/pulumi-kubeadm/etcd-member
 # The file that stores the cluster's Kubernetes version at the time of this member's last update.
 readonly version_record=/var/lib/pulumi-kubeadm/kubernetes-version

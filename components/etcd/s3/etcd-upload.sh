@@ -40,7 +40,7 @@ is_done() {
 send() {
   local object=${1%.db}-$NODE.db.gz.enc output
   if ! seal "$snapshots/$1"; then
-    echo "$1 was not sent to $TO: it could not be encrypted into $notes" >&2
+    echo "$1 was not sent to $TO: could not write an encrypted copy to $notes" >&2
     return 1
   fi
   if ! output=$(put_object partial "$FOLDER_PATH$object" 2>&1); then

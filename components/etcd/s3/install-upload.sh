@@ -23,7 +23,7 @@ main() {
 
 test_upload() {
   local snapshot
-  phase "sending a snapshot of etcd to S3"
+  phase "uploading an etcd snapshot to S3"
   wait_for 60 "a snapshot" "$commands/etcd-snapshot" setup ||
     fail "$LAST_SEEN" "the etcd member is not healthy, or the disk is full" "fix that, then run \`pulumi up\` again"
   snapshot=$LAST_SEEN

@@ -3,7 +3,7 @@
 # MAY_BE_BOOTING is true if this `pulumi up` may have just created the machine.
 : "${MAY_BE_BOOTING:?}"
 
-# The timeout of each of two waits: for sshd to answer, and for the login to succeed.
+# How long to wait for sshd to answer. The same limit then applies again to the login.
 readonly boot_seconds=300
 
 # sshd may start before cloud-init has installed the host key and the user, so a rejected login is retried if the
@@ -14,7 +14,7 @@ await_login() {
     status=0
     output=$(try_login) || status=$?
     output=${output//[$'\r\n']/ }
-    # Retry only errors of ssh (exit code 255) and of sudo. over-ssh.sh reports any other error.
+    # Retry only ssh errors (exit code 255) and sudo errors. over-ssh.sh reports any other error.
     [[ $status == 255 || ($status != 0 && $output == *sudo*) ]] || return 0
     if [[ $status == 255 && $output != *denied* && $output != *"verification failed"* ]]; then
       is_booting=true

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Calls from an EC2 instance to the instance metadata service and, with the instance's IAM role, to AWS APIs.
+# Functions that let an EC2 instance query the instance metadata service and call AWS APIs with its IAM role.
 # The endpoints can be overridden with the same environment variables as in the AWS SDKs.
 : "${PARAMETER:?}"
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Closes the script's own SSH connection a few seconds after the script exits. When in doubt, does nothing.
-# The command provider would leave it open until `pulumi up` ends, which costs the admin machine a session for each worker.
+# Closes the script's own SSH connection a few seconds after the script exits, but only if it is known to be idle.
+# Pulumi's command provider would leave it open until `pulumi up` ends, so the machine that runs kubectl would
+# accumulate one SSH session per worker.
 
 close_connection_later() {
   local shell=$$ sshd connection
@@ -36,8 +37,8 @@ close_when_idle() {
   done
 }
 
-# is_idle_connection SSHD CONNECTION: whether the process sleeps, has no children, and owns this TCP connection, and the
-# client has acknowledged all data.
+# is_idle_connection SSHD CONNECTION: whether the SSH connection is idle. The sshd process must own the connection, be
+# sleeping and have no children. The TCP send and receive queues must be empty.
 is_idle_connection() {
   local client client_port server_port
   read -r client client_port _ server_port <<<"$2"

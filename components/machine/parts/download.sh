@@ -19,7 +19,7 @@ architecture() {
 }
 
 # checksum NAME: prints the expected SHA-256. With a mirror, it comes from the mirror's SHA256SUMS. Otherwise it is the
-# pinned checksum or, if none is pinned, the publisher's.
+# checksum pinned in DOWNLOADS. If none is pinned, the upstream checksum file is used.
 checksum() {
   local path pinned publisher sums=/run/pulumi-kubeadm.sums
   path=$(download "$1")

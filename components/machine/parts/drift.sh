@@ -21,7 +21,7 @@ changed_files() {
     sed --quiet --expression $'s/^\\(.*\\): FAILED open or read$/missing\t\\1/p' --expression $'s/^\\(.*\\): FAILED$/changed\t\\1/p'
 }
 
-# Prints the paths of all recorded files.
+# Prints the path of each file that has a recorded checksum.
 recorded_files() {
   cut --characters 67- "$record_file"
 }

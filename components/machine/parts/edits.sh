@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Keeps a copy of manual edits before `pulumi up` overwrites them.
 
-# save_edit WHAT: backs up the manually edited content of WHAT, which it reads from stdin. Prints a warning that
+# save_edit WHAT: saves stdin as a backup of WHAT, a file or object that was edited by hand. Prints a warning that
 # stepWarnings.ts passes on to Pulumi.
 save_edit() {
   local copy folder=/etc/kubernetes/pulumi-kubeadm/edits
@@ -11,7 +11,7 @@ save_edit() {
   echo "$NODE: warning: overwriting changes to $1 made since the last completed update; a copy is in $copy on $(uname -n)"
 }
 
-# Needs drift.sh.
+# Backs up each managed file that was edited by hand. Requires the functions in drift.sh.
 save_edited_files() {
   local state path
   while read -r state path; do

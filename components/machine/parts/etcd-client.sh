@@ -7,7 +7,7 @@ client_files=(/etc/etcd/pki/ca.crt /etc/etcd/pki/server.crt /etc/etcd/pki/server
 
 readonly transient_errors='not supported for learner|leader changed|no leader|request timed out|Unavailable|EOF|connection reset'
 
-# etcdctl ARGUMENT...: uses all members unless --endpoints is given. Retries transient errors for 30 s, which occur
+# etcdctl ARGUMENT...: uses all members unless --endpoints is given. Retries for 30 s on the transient errors that occur
 # while a member joins or leaves. Reads stdin only for `txn`.
 etcdctl() {
   local input="" output status endpoints=() limit=$((SECONDS + 30))

@@ -4,8 +4,8 @@
 readonly keepalived_config=/etc/keepalived/keepalived.conf
 # A copy of the keepalived configuration that was last applied.
 readonly address_config=/usr/local/lib/pulumi-kubeadm/keepalived.conf
-# Tracks the Pulumi resources that use keepalived on this machine, one checksum each. While a resource is being
-# replaced, both the old and the new one are listed.
+# This file has one line (a checksum) for each Pulumi resource that uses keepalived on this machine. While a resource is
+# being replaced, both the old and the new one are listed.
 readonly address_shares=/usr/local/lib/pulumi-kubeadm/keepalived
 
 shares_address() {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Restores an etcd snapshot on the first machine of the new cluster.
+# Restores an etcd snapshot on the first etcd member when a cluster is rebuilt from a backup.
 : "${SNAPSHOT_CHECKSUM?}" "${ADDRESS:?}" "${IDENTITY:?}" "${log_file?}"
 
 readonly snapshot_file=/var/lib/pulumi-kubeadm/restore.db

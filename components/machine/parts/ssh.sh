@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# SSH from the operator's computer to a machine, with pinned host keys for the machine and the bastion in $OVER.
+# Connects from the user's computer to a machine over SSH, through the bastion $OVER if set. Host keys are pinned.
 # Scripts that include this file also run on macOS: use only bash 3.2 and the options of BSD tools.
-# If LOGIN_KEY is empty, ssh uses the operator's SSH agent for the machine and the bastion. Agent forwarding is off.
+# If LOGIN_KEY is empty, ssh uses the user's SSH agent for the machine and the bastion. Agent forwarding is off.
 : "${LOGIN:?}" "${LOGIN_KEY?}" "${KNOWN_HOSTS:?}" "${OVER?}" "${OVER_KEY?}"
 
 # on_machine COMMAND: runs the command on the machine, with file descriptor 3 as its stdin. The private keys never touch

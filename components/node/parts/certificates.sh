@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Keeps the kubeadm certificates of a control plane up to date: their subject alternative names and their expiry.
 : "${RENEW_BEFORE_DAYS:?}" "${CERT_SANS[@]:?}" "${ETCD_CERT_SANS[@]-}"
-# The date on which renewal was found to be due. The script never reads it: a new value only makes Pulumi rerun this
-# step.
+# The date on which the certificates were last found to need renewal. The value is never read: it is passed only so that
+# a new date makes Pulumi rerun the script.
 : "${RENEWAL?}"
 : "${state_folder:?}" "${log_file?}" "${manifests:?}" "${described:?}" "${restart_mark:?}"
 
@@ -63,8 +63,8 @@ reconcile_etcd_sans() {
   put_file "$record" 0600 "${ETCD_CERT_SANS[*]}"
 }
 
-# Whether the API server certificate has the configured SANs. To detect removed SANs, it also compares them with the
-# previous list in $names_record, if that file exists.
+# Whether the API server certificate has the configured SANs. To detect removed SANs, also compares the configured list
+# with the previous one in $names_record, if that file exists.
 sans_are_current() {
   local name
   [[ ! -e $names_record || $(<"$names_record") == "${CERT_SANS[*]}" ]] || return 1
@@ -84,13 +84,14 @@ name_check() {
 }
 
 # Whether the API server image changes, in which case certificates are renewed as in `kubeadm upgrade`. False if the
-# manifest is missing: an interrupted run then got as far as the restart, which comes after the renewal.
+# manifest is missing: that means an earlier run renewed the certificates and was then interrupted while restarting the
+# API server.
 changes_version() {
   [[ -e $manifests/kube-apiserver.yaml ]] || return 1
   [[ $(grep ' image: ' "$manifests/kube-apiserver.yaml") != "$(grep ' image: ' "$described/kube-apiserver.yaml")" ]]
 }
 
-# Prints the earliest expiry date of this node's certificates. node.ts parses this line, so its wording must not change.
+# Prints the earliest expiry date of this node's certificates. node.ts parses the output, so do not reword it.
 print_certificate_expiry() {
   local file
   for file in $(certificate_files); do

@@ -66,8 +66,8 @@ mirror_file() {
   echo "/etc/containerd/certs.d/$1/hosts.toml"
 }
 
-# containerd_client ARGUMENT...: ctr in the k8s.io namespace, without the deprecation warning that it prints on cgroup
-# v1.
+# containerd_client ARGUMENT...: runs ctr in the k8s.io namespace, without the deprecation warning that it prints on
+# cgroup v1.
 containerd_client() {
   CONTAINERD_SUPPRESS_DEPRECATION_WARNINGS=1 ctr --namespace k8s.io "$@"
 }

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Replaces the deb or rpm kubelet on a node of an adopted kubeadm cluster with this program's binary and systemd unit.
+# Replaces a kubelet installed from a deb or rpm package with pulumi-kubeadm's own binary and systemd unit.
+# Used when pulumi-kubeadm takes over an existing kubeadm cluster.
 : "${state_folder:?}"
 
 convert_node() {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Protects manual edits of the objects that kubeadm overwrites.
+# Backs up manually edited Kubernetes objects before kubeadm overwrites them.
 
 # save_edited_objects KIND/NAME...: backs up each of these kube-system objects that was edited manually.
 save_edited_objects() {
@@ -10,8 +10,8 @@ save_edited_objects() {
   done
 }
 
-# edited_objects KIND/NAME KIND/NAME...: prints the objects with fields that kubeadm did not write. Ignores `kubectl
-# rollout`, and edits of only replicas or trafficDistribution, which an update preserves.
+# edited_objects KIND/NAME KIND/NAME...: prints the objects with fields that kubeadm did not write. Ignores changes made
+# by `kubectl rollout`. Also ignores replicas and trafficDistribution, because an update preserves those fields.
 edited_objects() {
   in_kube_system get "$@" --ignore-not-found --show-managed-fields --output \
     'jsonpath={range .items[*]}{.kind}/{.metadata.name}{"\n"}{range .metadata.managedFields[*]} {.manager} {.fieldsV1.f:data}{.fieldsV1.f:spec}{.fieldsV1.f:rules}{.fieldsV1.f:subjects}{"\n"}{end}{end}' |
@@ -30,7 +30,8 @@ save_corefile() {
   annotate_config "pulumi-kubeadm/corefile=$data"
 }
 
-# Restores the saved Corefile, unless kubeadm has migrated it to the new CoreDNS version, which leaves a Corefile-backup.
+# Restores the saved Corefile, unless kubeadm has migrated the Corefile for a new CoreDNS version. After a migration,
+# the coredns ConfigMap has a Corefile-backup key.
 restore_corefile() {
   local saved backup
   saved=$(config_annotation corefile)

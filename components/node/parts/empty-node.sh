@@ -39,7 +39,7 @@ explain_drain() {
     seen+=("pod $namespace/$pod is blocked by the PodDisruptionBudget $(budgets_of "$namespace" "$pod")")
   done < <(pods_in 's/^error when evicting pods\/"([^"]+)" -n "([^"]+)".*disruption budget.*/\2 \1/p')
   if ((${#seen[@]} > 0)); then
-    fail "the drain of $NODE timed out: $(join_lines "${seen[@]}")" "the budget allows no eviction, or its other pods are not ready" \
+    fail "the drain of $NODE timed out: $(join_lines "${seen[@]}")" "the PodDisruptionBudget allows no eviction, or other pods that it covers are not ready" \
       "free capacity on other nodes, add a replica, or relax the budget"
   fi
   while read -r namespace pod; do

@@ -2,8 +2,8 @@
 # Renews control plane certificates that have already expired, for example after a year without a `pulumi up`.
 # All control planes renew at once, because etcd and the API are down and cannot coordinate a rolling renewal.
 : "${ADDRESS:?}"
-# The date on which renewal was found to be due. The script never reads it: a new value only makes Pulumi rerun this
-# step.
+# The date on which the certificates were last found to need renewal. The value is never read: it is passed only so that
+# a new date makes Pulumi rerun the script.
 : "${RENEWAL?}"
 # The API server's client certificate for external etcd. Empty with stacked etcd.
 : "${ETCD_CLIENT_CERTIFICATE?}"

@@ -26,8 +26,8 @@ remove_node() {
     release_volumes
   fi
   # Create a join token that lasts a week, so that the machine can rejoin if this removal is interrupted and the user
-  # then keeps the node. A completed removal deletes the token. The description "leaving" tells other control planes
-  # that no join is in progress.
+  # then keeps the node. A completed removal deletes the token. The token's description, "leaving", tells other control
+  # planes that no join is in progress.
   TOKEN_MINUTES=10080 mint_token "$TOKEN_ID" "$TOKEN_SECRET" "leaving $NODE"
   # Delete the Node before the etcd member: a missing Node tells join.sh to reset the machine and join again.
   phase "deleting the node"
@@ -50,16 +50,17 @@ reports_ready() {
   is_ready "$readiness"
 }
 
-# wait_for_quorum NODE: waits until etcd would keep its quorum without NODE, whose IP is $ADDRESS. Returns holding the
-# lock that keeps other control planes from joining or leaving.
+# wait_for_quorum NODE: waits until etcd would keep its quorum without NODE, whose IP is $ADDRESS. On return, the caller
+# holds the lock that keeps other control planes from joining or leaving.
 wait_for_quorum() {
   wait_for "$quorum_limit_seconds" "etcd and the API to be healthy without $1" lock_if quorum_survives ||
     fail "$1 cannot be removed safely: $LAST_SEEN" "another etcd member or API server is missing or not healthy" \
       "repair the other members first"
 }
 
-# Waits for the node's volumes to detach, which needs its kubelet. If the Node were deleted first, rescheduled pods
-# would wait six minutes for their volumes. A timeout is ignored, because volumes of DaemonSet pods never detach.
+# Waits for the node's volumes to detach while its kubelet can still unmount them. If the Node were deleted first,
+# rescheduled pods would wait six minutes for their volumes. A timeout is ignored, because volumes of DaemonSet pods
+# never detach.
 release_volumes() {
   wait_for "$detach_limit_seconds" "the volumes of $NODE to be detached" has_no_volumes || true
 }
@@ -110,7 +111,7 @@ quorum_survives() {
 }
 
 # api_servers_suffice NUMBER: whether this node's API server can be removed: it is not Ready anyway, or at least NUMBER
-# others are Ready. A healthy etcd does not prove that, since an API server can fail on its own.
+# others are Ready. Checking etcd is not enough, since an API server can be down while etcd is healthy.
 api_servers_suffice() {
   local pods others
   pods=$(kubectl --namespace kube-system get pods --selector component=kube-apiserver,tier=control-plane \

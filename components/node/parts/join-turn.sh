@@ -22,9 +22,9 @@ try_lock_for_join() {
   return 1
 }
 
-# Whether this control plane may join now. No other one may be joining (it has a bootstrap token but is not yet a voting
-# etcd member). All other voting members must be healthy, or etcd rejects the new one. A member left by this node's own
-# interrupted join is ignored.
+# Whether this control plane may join now. It must wait while another control plane has a bootstrap token but is not yet
+# a voting etcd member. All other voting members must be healthy, or etcd rejects the new one. A member left by this
+# node's own interrupted join is ignored.
 no_other_join_is_running() {
   local tokens members names name
   tokens=$(bootstrap_tokens) || return 1

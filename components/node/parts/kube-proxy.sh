@@ -23,7 +23,7 @@ choose_kube_proxy_mode() {
   [[ $mode != nftables ]] || write_rules_probe
 }
 
-# Prints the cluster's current mode, or nothing while the cluster is being created.
+# Prints the cluster's current kube-proxy mode, or nothing while the cluster is being created.
 recorded_kube_proxy_mode() {
   ! is_member || kube_proxy_config | sed --quiet 's/^mode: //p'
 }

@@ -5,7 +5,7 @@
 state_folder=/etc/kubernetes/pulumi-kubeadm
 patches_folder=$state_folder/patches
 
-# kubectl with the admin.conf of a control plane. Its discovery cache is kept out of root's home directory.
+# Make kubectl use this control plane's admin.conf, and keep its discovery cache out of root's home directory.
 export KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl
 kubectl_options=(--kubeconfig /etc/kubernetes/admin.conf --request-timeout 30s)
 kubectl() { command kubectl "${kubectl_options[@]}" "$@"; }
@@ -75,8 +75,8 @@ place_files() {
   fi
 }
 
-# Prints the flag that skips kubeadm's SystemVerification on cgroup v1, which that check always rejects. preflight.sh
-# has already checked allowCgroupV1.
+# On a cgroup v1 machine, prints the flag that ignores kubeadm's SystemVerification check, which would always fail
+# there. preflight.sh has already verified that the user set allowCgroupV1.
 preflight_flag() {
   if uses_cgroup_v1; then
     echo --ignore-preflight-errors=SystemVerification

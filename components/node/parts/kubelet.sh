@@ -74,7 +74,7 @@ back_up_kubelet() {
   mv "$kubelet_before.new" "$kubelet_before"
 }
 
-# Checks twice, because the kubelet answers /healthz before it has fully started, and may still exit.
+# Checks the kubelet's /healthz twice, because the kubelet answers before it has fully started, and may still exit.
 kubelet_stays_healthy() {
   local process
   process=$(systemctl show --property MainPID --value kubelet)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Protects a node that was set up by other means.
+# Protects a node that was not set up by pulumi-kubeadm.
 # Without this check, init.sh and join.sh would mistake its files for the leftovers of a failed join, and reset it.
 
 readonly begun_record=/var/lib/pulumi-kubeadm/node-begun

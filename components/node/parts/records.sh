@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Updates kubeadm's ConfigMaps and its addons, CoreDNS and kube-proxy.
+# Updates kubeadm's ConfigMaps and its two addons (CoreDNS and kube-proxy).
 : "${KUBERNETES_VERSION:?}" "${KUBE_PROXY_MODE:?}"
 : "${state_folder:?}" "${patches_folder:?}"
 
@@ -14,7 +14,7 @@ reconcile_cluster_config() {
   choose_kube_proxy_mode
   recorded=$(config_annotation described)
   [[ $recorded != "$(config_checksum)" ]] || return 0
-  phase "recording the configuration in the cluster"
+  phase "uploading the configuration to the kubeadm ConfigMaps"
   # Remove the checksum annotation first. If this run is interrupted, the next one then always uploads the configuration
   # again.
   [[ -z $recorded ]] || annotate_config pulumi-kubeadm/described-
@@ -97,8 +97,8 @@ all_have_the_version() {
   done
 }
 
-# Updates CoreDNS and kube-proxy. kube-proxy reads its configuration only at startup, so a change restarts it here,
-# unless a changed pod template has already started a rollout.
+# Updates CoreDNS and kube-proxy. kube-proxy reads its configuration only at startup, so this function restarts it after
+# a configuration change, unless a changed pod template has already started a rollout.
 reconcile_addons() {
   local before pods waits=no
   save_edited_objects {configmap,daemonset,role,rolebinding}/kube-proxy deployment/coredns service/kube-dns clusterrole{,binding}/system:coredns

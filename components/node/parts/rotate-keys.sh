@@ -74,8 +74,8 @@ is_signed_by() {
   openssl verify -partial_chain -no_check_time -trusted <(sed '/END CERTIFICATE/q' "$pki/$1.crt") <<<"$2" >/dev/null 2>&1
 }
 
-# trusts_bundle NAME: whether the kubeconfig NAME.conf embeds CA_BUNDLE. Also true if the file is missing, because other
-# code restores it.
+# trusts_bundle NAME: whether the kubeconfig NAME.conf embeds CA_BUNDLE. Also true if the file is missing, because
+# reissue_missing_certificates recreates it.
 trusts_bundle() {
   [[ ! -s /etc/kubernetes/$1.conf || $(embedded "$1" certificate-authority) == "$CA_BUNDLE" ]]
 }

@@ -65,9 +65,8 @@ restart_static_pods() {
   rm --recursive --force "$replaced"
 }
 
-# Upgrades the kubelet while the static pods are stopped, because a kubelet with a new minor version would restart them
-# abruptly if they were running. If the new kubelet rejects the old configuration, the upgrade is rolled back and
-# retried later.
+# Upgrades the kubelet while the static pods are stopped, because a minor version upgrade of the kubelet would abruptly
+# restart running pods. If the new kubelet rejects the old configuration, the upgrade is rolled back and retried later.
 upgrade_kubelet() {
   ! has_program kubelet || return 0
   back_up_kubelet
@@ -160,7 +159,7 @@ is_healthy_or_crash_looping() {
 }
 
 # roll_back COMPONENT: handles a component that failed to start. Restores the old manifests of all components that are
-# still down, then exits with the component's last log lines.
+# still down, then fails with an error that shows COMPONENT's last log lines.
 roll_back() {
   local seen=$LAST_SEEN output cause="probably an invalid flag or file, or an incompatible version"
   output=$(pod_log_tail "$1")

@@ -4,7 +4,7 @@
 
 # others_of_pool NAMES [PLACES]: reads node names from stdin, and prints those in $POOL except $NODE. A node's pool is
 # derived from its default name, such as worker-1. NAMES maps custom names to default names, as in "db-a=worker-1".
-# PLACES is an optional list of default names; other nodes are left out.
+# PLACES is an optional list of default names; if it is given, only nodes on that list are printed.
 others_of_pool() {
   awk -v names="$1" -v places="${2-all}" -v pool="$POOL" -v node="$NODE" '
     BEGIN { count = split(names, words, /[ =]/); for (i = 1; i < count; i += 2) named[words[i]] = words[i + 1] }

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Speeds up the kubelet's registration while a control plane joins.
 
-# wake_kubelet KUBEADM_PID: restarts the kubelet as soon as the local API server is ready. By then the kubelet waits up
-# to 20 s between attempts to register its Node; after a restart it registers immediately.
+# wake_kubelet KUBEADM_PID: restarts the kubelet as soon as the local API server is ready. The kubelet then registers
+# its Node immediately, instead of waiting out a retry back-off of up to 20 s.
 wake_kubelet() {
   until own_api_is_ready; do
     kill -0 "$1" 2>/dev/null || return 0

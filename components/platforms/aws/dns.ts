@@ -4,7 +4,7 @@ import type { AwsLoadBalancer } from "./loadBalancer";
 import { named, type Tags } from "./tags";
 
 export interface AwsDnsArgs {
-    /** Host of controlPlaneEndpoint. */
+    /** The DNS name in `controlPlaneEndpoint`, without the port. */
     readonly host: string;
     readonly vpcId: pulumi.Input<string>;
     readonly target: AwsLoadBalancer;

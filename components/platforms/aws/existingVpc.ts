@@ -96,7 +96,7 @@ export function vpcWarnings(config: ClusterConfig, seen: VpcInfo | undefined, ex
         ? []
         : [
               `awsVpc: machines in ${vpc.id} use ${seen.otherResolvers.join(", ")} for DNS, but only the Amazon-provided resolver ` +
-                  "knows the name of the API server; forward that name to the Amazon resolver, or use AmazonProvidedDNS in the DHCP options",
+                  "knows the name of the API server; forward queries for that name to the Amazon resolver, or use AmazonProvidedDNS in the DHCP options",
           ];
 }
 

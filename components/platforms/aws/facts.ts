@@ -59,8 +59,8 @@ function subnetRules(before: AwsFacts, after: AwsFacts): string[] {
 }
 
 /**
- * Refuses a change of subnets, which would replace all machines at once. Allows the change if the cluster did not use
- * these subnets before or no longer uses them (`before` or `after` is undefined).
+ * Refuses to move the cluster to other subnets, which would replace all machines at once. Starting or ceasing to use
+ * public subnets is allowed; `before` or `after` is undefined in that case.
  */
 function subnetProblem(field: string, before: string | undefined, after: string | undefined): string[] {
     return before === undefined || after === undefined || before === after

@@ -64,7 +64,7 @@ export class AwsIngress extends pulumi.ComponentResource {
                     spec.isPublic ? network.publicSubnet(zone) : network.privateSubnet(zone),
                 ),
                 securityGroups: [args.securityGroupId],
-                // A zone may have no Traefik pod.
+                // Balance across zones, because some zones might not have a Traefik pod.
                 enableCrossZoneLoadBalancing: true,
                 tags,
             },

@@ -15,7 +15,7 @@ export interface AwsIngressSpec {
     readonly nodeGroups: readonly ("controlPlane" | "worker")[];
 }
 
-/** Undefined if ingress is off. */
+/** The desired state of the ingress load balancer; undefined if ingress is off. */
 export function ingressSpec(config: ClusterConfig): AwsIngressSpec | undefined {
     if (traefikOf(config) === undefined) {
         return undefined;

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs a timer that publishes a new join token every 30 minutes, for use by autoscaling nodes. If JOIN_TOKEN is
-# empty, removes the timer instead.
+# Installs a timer that publishes a new join token every 30 minutes, for use by autoscaling nodes.
+# If JOIN_TOKEN is empty, removes the timer instead.
 : "${JOIN_TOKEN?}"
 
 readonly program=/usr/local/lib/pulumi-kubeadm/join-token

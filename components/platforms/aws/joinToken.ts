@@ -22,8 +22,8 @@ export function joinTokenProgram(node: string, parameter: string): string {
 }
 
 /**
- * Installs the timer with which a control plane publishes join tokens for autoscaling instances, or removes it if
- * `parameter` is undefined. The timer starts publishing once the machine is a control plane.
+ * Installs a systemd timer on a control plane to publish join tokens for autoscaling instances. Publishing starts once
+ * the control plane has joined the cluster. If `parameter` is undefined, removes the timer instead.
  */
 export function publishJoinTokens(
     { name, connection, identity, surges = false }: TokenPublisher,

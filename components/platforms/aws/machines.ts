@@ -39,7 +39,7 @@ export interface AwsMachineArgs {
     readonly proxy?: Connection;
 }
 
-/** Size of the dedicated etcd volume. The data stays below 8 GiB; the rest leaves room for a snapshot. */
+/** Size of the dedicated etcd volume: up to 8 GiB for the database, plus room for a snapshot. */
 const etcdGibibytes = 20;
 const volume = { volumeType: "gp3", encrypted: true, deleteOnTermination: true };
 
@@ -172,7 +172,7 @@ function asText({ output }: pulumi.Stash): pulumi.Output<string> {
     return output as pulumi.Output<string>;
 }
 
-/** The settings whose change replaces the instance, joined into one string. */
+/** Combines the settings that cannot change without replacing the instance into one string. */
 function replacementKey({ spec, origin }: AwsMachineArgs): string {
     return joinNonEmpty(kindOfInstance(spec), spec.zone, spec.generation, origin);
 }

@@ -61,7 +61,10 @@ export interface AwsMachineSpec {
     readonly instanceType: string;
     readonly diskGibibytes: number;
     readonly isSpot: boolean;
-    /** How many times the config key `replace` has replaced this machine. A new value replaces the instance. */
+    /**
+     * How many times the user has replaced this machine with the config key `replace`. A new value replaces the
+     * instance.
+     */
     readonly generation: number;
 }
 

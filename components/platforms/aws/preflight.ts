@@ -124,7 +124,7 @@ async function newestImage({ awsImage, awsArchitecture }: ClusterConfig): Promis
     return name === undefined ? awsImage : (await ssm.getParameter({ name })).value;
 }
 
-/** Reports why AWS cannot provide what the configuration requests. `exists` is true for a running cluster. */
+/** Checks the configuration against the results of the AWS lookups. `exists` is true for a running cluster. */
 export function awsProblems(config: ClusterConfig, asked: RequestedInstances, seen: AwsInfo, exists = false): string[] {
     return [
         ...config.awsZones

@@ -39,7 +39,10 @@ export function awsRules(config: ClusterConfig): string[] {
     ];
 }
 
-/** Rejects a minimum of TLS 1.3. AWS documents that targets "fail health checks if they support only TLS 1.3". */
+/**
+ * Rejects `tls-min-version: VersionTLS13` for the API server. According to AWS, load balancer targets "fail health
+ * checks if they support only TLS 1.3".
+ */
 function tlsRules({ apiServerExtraArgs }: ClusterConfig): string[] {
     return [apiServerExtraArgs["tls-min-version"]].flat().includes("VersionTLS13")
         ? [
@@ -76,7 +79,7 @@ function vpcRules(config: ClusterConfig): string[] {
         return [
             ...(/^vpc-[0-9a-f]+$/.test(vpc.id)
                 ? []
-                : [`awsVpc: id: "${vpc.id}" is not a VPC id; for example vpc-0a1b2c3d`]),
+                : [`awsVpc: id: "${vpc.id}" is not a VPC id (such as vpc-0a1b2c3d)`]),
             ...subnetListRules("privateSubnets", vpc.privateSubnets, zones),
             ...(needsPublicSubnets(config) || vpc.publicSubnets.length > 0
                 ? subnetListRules("publicSubnets", vpc.publicSubnets, zones)
@@ -141,7 +144,7 @@ function overlaps(config: ClusterConfig, cidr: string): string[] {
 function subnetListRules(key: string, subnets: readonly string[], zones: readonly string[]): string[] {
     const malformed = subnets.filter((subnet) => !/^subnet-[0-9a-f]+$/.test(subnet));
     return [
-        ...malformed.map((subnet) => `awsVpc: ${key}: "${subnet}" is not a subnet id; for example subnet-0a1b2c3d`),
+        ...malformed.map((subnet) => `awsVpc: ${key}: "${subnet}" is not a subnet id (such as subnet-0a1b2c3d)`),
         ...(subnets.length === zones.length
             ? []
             : [
@@ -212,7 +215,7 @@ function machineRules(config: ClusterConfig): string[] {
         return [
             ...(type === undefined || /^[a-z][a-z0-9-]*\.[a-z0-9-]+$/.test(type)
                 ? []
-                : [`awsMachines: ${name}: type: "${type}" is not an instance type; for example m7g.large`]),
+                : [`awsMachines: ${name}: type: "${type}" is not an instance type (such as m7g.large)`]),
             ...(disk === undefined || disk >= smallestDisk
                 ? []
                 : [`awsMachines: ${name}: disk: ${disk} GiB is too small; use ${smallestDisk} or more`]),

@@ -130,7 +130,8 @@ export function rulesOf(args: RuleArgs): Rule[] {
             reason: from === "worker" ? "pods call whom they call" : "packages, software and images",
         })),
     ];
-    // For an existing bastion, keep only the rules for its traffic to the cluster.
+    // The stack creates no security group for a user-provided bastion. Keep the rules that let such a bastion reach the
+    // cluster, and drop its other rules.
     const mayCome = (from: Side, to: Side): boolean => exists(groups, from) || (from === "bastion" && to !== "anybody");
     return all.filter(({ from, to }) => mayCome(from, to) && exists(groups, to));
 }
@@ -191,7 +192,7 @@ function etcdRules({ etcd }: RuleArgs): Rule[] {
           ];
 }
 
-/** Rules that allow this traffic between any two nodes, control planes and workers alike. */
+/** Rules that open the given protocol and ports between all nodes, both control planes and workers. */
 function between(protocol: Rule["protocol"], ports: readonly [number, number], reason: string): Rule[] {
     return nodes.flatMap((from) => nodes.map((to): Rule => ({ from, to, protocol, ports, reason })));
 }

@@ -70,7 +70,7 @@ export const awsVpc: Reader<AwsVpc> = (value) => {
     const { cidr, nat, id, privateSubnets, publicSubnets } = mapWith("a VPC has", fields, value);
     if (id === undefined) {
         if (privateSubnets !== undefined || publicSubnets !== undefined) {
-            throw new Error("privateSubnets and publicSubnets require an existing VPC; set its id, or leave them out");
+            throw new Error("privateSubnets and publicSubnets require an existing VPC; set id, or remove both lists");
         }
         return {
             cidr: cidr === undefined ? vpcExample : text(cidr),
@@ -137,8 +137,8 @@ export const awsKeys = {
     /** CIDRs that may connect to the bastion and, if it is enabled, to the public API endpoint. */
     awsAllowedCidrs: { type: "list of IPv4 CIDRs", read: textList, default: [], example: "[203.0.113.7/32]" },
     /**
-     * An existing bastion to use instead of creating one: `host`, `user`, `hostKey` and `from`. See
-     * [aws.md](aws.md#a-bastion-of-yours).
+     * An existing bastion to use instead of creating one. Set `host`, `user`, `hostKey` and `from` (the bastion's
+     * security group id or CIDR). See [aws.md](aws.md#a-bastion-of-yours).
      */
     awsBastion: {
         type: "map",

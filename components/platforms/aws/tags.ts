@@ -1,4 +1,3 @@
-/** The data for tagging a cluster's AWS resources. */
 export interface Tags {
     readonly clusterName: string;
     /** The ownership tag by which Kubernetes' AWS controllers find the cluster's resources. */

@@ -37,7 +37,7 @@ export interface UserDataArgs {
     readonly kind: keyof typeof packages;
     /** Whether the machine has a dedicated etcd disk. */
     readonly hasEtcdDisk: boolean;
-    /** The public key that may log in, in OpenSSH format. */
+    /** The public key for the SSH user's authorized_keys, in OpenSSH format. */
     readonly authorizedKey: string;
     /** The private SSH host key, in OpenSSH format. Secret. */
     readonly hostKey: string;
@@ -62,7 +62,8 @@ export function instanceUserData(args: UserDataArgs): string {
         bootcmd: [...config.bootcmd, ["sh", "-c", noPenalties]],
         write_files: [...config.write_files, networkd],
     };
-    // cloud-init's schema rejects an empty `ssh_genkeytypes`. It generates no host keys anyway when keys are provided.
+    // Omit `ssh_genkeytypes`, because cloud-init's schema rejects an empty list. cloud-init generates no host keys
+    // anyway when the user data provides them.
     const document = yamlDocument({ ...config, ssh_genkeytypes: undefined, ...(args.kind === "node" ? ofNode : {}) });
     return `#cloud-config\n${document}`;
 }

@@ -76,8 +76,8 @@ is_ours() {
   [[ $claimed_by == "$CLUSTER" && $claimed_for == "$NODE" ]]
 }
 
-# Whether the ownership file is a leftover of an interrupted `pulumi up`: it contains this cluster's name with a
-# different id, and nothing was installed. Such a file may be overwritten, since no `pulumi destroy` would remove it.
+# Whether an interrupted `pulumi up` left the ownership file behind: the cluster name matches, the cluster id does not,
+# and nothing is installed yet. No stack tracks such a file, so it is safe to overwrite.
 is_orphaned_claim() {
   local record
   [[ ${claimed_by% *} == "${CLUSTER% *}" && $claimed_by != "$CLUSTER" && ! -e $haproxy_ca ]] || return 1

@@ -58,7 +58,7 @@ function addressChanges(before: HostsFacts, after: HostsFacts): PlatformChanges 
 }
 
 const endpointAdvice =
-    "if the endpoint is an IP address, set virtualAddress to that IP and move the machine that has it to a new address; " +
+    "if the endpoint is an IP address, set virtualAddress to that IP and give the machine that currently uses that IP a new address; " +
     'if the endpoint is a DNS name, keep the name and point it at virtualAddress (docs/hosts.md, "An address that moves")';
 
 /** The machines that share the virtual address. */

@@ -6,7 +6,7 @@ import type { HostSettings } from "./settings";
 
 /** Values saved in the stack outputs so that the next `pulumi up` can detect a replaced or reinstalled machine. */
 export interface MachineIdentities extends Pick<PlatformFacts, "machines"> {
-    /** The last value of each host's optional `identity` field, which changes when the server is rebuilt. */
+    /** Each host's `identity` setting, if any, as of the last `pulumi up`. A change means the server was rebuilt. */
     readonly identities?: Readonly<Record<string, string>>;
     /** The current host key of each machine whose key has changed since the machine was added to the cluster. */
     readonly hostKeys?: Readonly<Record<string, string>>;

@@ -40,13 +40,13 @@ export interface HostSpec extends HostInputs {
     /** How many times this machine has been replaced through the config key `replace`. */
     readonly generation: number;
     /**
-     * The machine's id, built from the SSH host key and `identity` field that it had when it was added. The id stays
-     * the same if the host key changes later. @default the current host key
+     * The machine's id, built from its `hostKey` and `identity` settings when it was first added to the cluster. The id
+     * stays the same if the host key changes later. @default the current host key
      */
     readonly claimedAs?: string | undefined;
     /**
-     * The value of the config key `adoption`, if this machine was adopted with an existing cluster. If the value is
-     * "observe", the stack does not mark the machine as its own.
+     * The value of the config key `adoption`; set only for machines that were already in the cluster when this stack
+     * adopted it. With "observe", the stack does not reserve the machine or wipe it on deletion.
      */
     readonly adoption?: ClusterConfig["adoption"];
 }
@@ -64,7 +64,7 @@ export interface HostsPlatformArgs {
     readonly hasIngress?: boolean;
     /** Proxy for installing packages. */
     readonly httpProxy?: HttpProxy | undefined;
-    /** Whether the cluster is already running, which means that its endpoint responds. */
+    /** Whether the cluster already exists and is not being restored from an etcd snapshot. */
     readonly isRunning: boolean;
     /** Whether the machines may have just been created, in which case a rejected SSH login is retried. */
     readonly mayBeBooting: boolean;
@@ -313,8 +313,8 @@ class HostMachine extends pulumi.ComponentResource {
 }
 
 /**
- * The machine is reset when one of these Pulumi inputs changes: the number of replacements requested through the config
- * key `replace`, or the id of the last etcd restore.
+ * Pulumi inputs that trigger a reset of the machine when they change: how many times the user has replaced the machine
+ * (config key `replace`), and the id of the last etcd restore.
  */
 function replacementInputs({ generation }: HostSpec, origin: string): Readonly<Record<string, number | string>> {
     return {

@@ -71,13 +71,13 @@ function nameRules(config: ClusterConfig): string[] {
         ...(missing.length === 0
             ? []
             : [
-                  `hosts: no machine is given for ${missing.join(", ")}; for example ${missing[0] ?? ""}: ${hostExample}`,
+                  `hosts: no machine is given for ${missing.join(", ")}; add an entry such as ${missing[0] ?? ""}: ${hostExample}`,
               ]),
         ...Object.keys(config.hosts)
             .filter((name) => !known.includes(name))
             .map((name) => {
                 const problem = `hosts: "${name}" is not a machine of this cluster; `;
-                // For a name such as worker-9, whose pool exists, the likely mistake is the pool's count, not a typo.
+                // If the name matches a pool, as worker-9 does, the pool's node count is probably too low.
                 if (poolNameOf(config, name) !== undefined) {
                     return `${problem}raise the node count of its pool, or remove the entry`;
                 }
@@ -92,7 +92,7 @@ function nameRules(config: ClusterConfig): string[] {
 function adminRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: ClusterConfig): string[] {
     const [balances, administers] = [loadBalancer in given, admin in given];
     if (balances && administers) {
-        return [`hosts: kubectl runs on the ${loadBalancer}, so ${admin} is not needed; remove it`];
+        return [`hosts: kubectl runs on the ${loadBalancer}, so ${admin} is not needed; remove the ${admin} entry`];
     }
     if (!balances && !administers) {
         return [
@@ -138,7 +138,7 @@ function endpointRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: C
             ? []
             : [
                   `controlPlaneEndpoint: ${host} is the address of ${other}, not of the ${loadBalancer}; ` +
-                      `use ${balancer.address}, or leave it out`,
+                      `use ${balancer.address}, or remove the key`,
               ]),
     ];
 }
@@ -164,7 +164,7 @@ function hostProblems(config: ClusterConfig, name: string, settings: HostSetting
 
 function addressProblem(config: ClusterConfig, address: string): string | undefined {
     if (!IPv4.isValidFourPartDecimal(address) || IPv4.parse(address).range() === "loopback") {
-        return `"${address}" is not an IPv4 address that the other machines can reach; for example 10.0.0.11`;
+        return `"${address}" is not an IPv4 address that the other machines can reach; expected a value like 10.0.0.11`;
     }
     const [inside] = subnetsContaining(config, address);
     return inside === undefined

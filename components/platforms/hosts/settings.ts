@@ -28,7 +28,7 @@ export interface HostSettings {
     readonly user: string;
     /** Public SSH host key: "ssh-ed25519 AAAA...". */
     readonly hostKey: string;
-    /** Any string that changes when the server is rebuilt or replaced, such as its id and image. */
+    /** Any string that changes when the server is rebuilt or replaced, such as the server id plus the image id. */
     readonly identity?: string;
 }
 
@@ -36,7 +36,7 @@ const fields = ["address", "host", "port", "user", "hostKey", "identity", "ipv6A
 /** An example entry of `hosts`, for error messages. */
 export const hostExample = "{address: 10.0.0.11, hostKey: ssh-ed25519 AAAA...}";
 
-/** Parses `hosts`: existing machines by their name in the cluster. */
+/** Parses the config key `hosts`, which maps machine names such as worker-1 to addresses and SSH settings. */
 const hosts: Reader<Readonly<Record<string, HostSettings>>> = mapOf((value) => {
     const {
         address,
@@ -65,8 +65,8 @@ const hosts: Reader<Readonly<Record<string, HostSettings>>> = mapOf((value) => {
 /** The config keys of platform `hosts`. */
 export const hostsKeys = {
     /**
-     * The existing machines of platform `hosts` by name, each with `address` and `hostKey`, and optionally `host`,
-     * `port`, `user`, `identity` and `ipv6Address`. See [hosts.md](hosts.md).
+     * The existing machines to use on platform `hosts`, keyed by name. Each entry requires `address` and `hostKey`, and
+     * may set `host`, `port`, `user`, `identity` and `ipv6Address`. See [hosts.md](hosts.md).
      */
     hosts: {
         type: "map",

@@ -4,8 +4,8 @@ import { addressAt, parseSubnet, size } from "../../../base/subnet";
 const loadBalancer = 5;
 const workers = 100;
 /**
- * The subnet offsets of the load balancers when there are two. Their virtual IP is at offset 5, which is the load
- * balancer's own address when there is only one.
+ * The subnet offsets of a pair of load balancers. Offset 5 is the pair's virtual IP. In a cluster with a single load
+ * balancer, that machine uses offset 5 itself.
  */
 const pair = { "load-balancer": 6, "load-balancer-2": 7 };
 /** The base offset in the subnet for each kind of machine. For example, control-plane-2 is at offset 10 + 2. */
@@ -19,8 +19,8 @@ export const reservedAddresses = 5;
 export type Hosts = Readonly<Record<string, number>>;
 
 /**
- * The IP address of a local machine. Its offset in the subnet is 5 for load-balancer, 10 + N for control-plane-N, 30 +
- * N for etcd-N and 100 + N for worker-N. `hosts` has the offsets of all other machines.
+ * The IP address of a local machine. Its offset in the subnet is 5 for load-balancer, 10+N for control-plane-N, 30+N
+ * for etcd-N and 100+N for worker-N. Other machines are looked up in the `hosts` argument.
  */
 export function localAddress(subnet: string, name: string, hosts: Hosts = {}): string {
     const host = fixedHost(name) ?? hosts[name];
@@ -57,7 +57,7 @@ export function assignHosts(names: readonly string[], before: Hosts): Hosts {
         const gone = [...hosts.keys()].find((each) => !names.includes(each));
         const free = others.find((host) => !taken.includes(host)) ?? hosts.get(gone ?? "");
         if (free === undefined) {
-            throw new Error(`all ${localPoolLimit} addresses for nodes of workerPools are in use`);
+            throw new Error(`all ${localPoolLimit} IP addresses reserved for workerPools nodes are in use`);
         }
         if (taken.includes(free)) {
             hosts.delete(gone ?? "");

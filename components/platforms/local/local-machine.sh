@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Creates or deletes a container that acts as a machine, with systemd, sshd and a sudo user. Runs on the user's
-# computer.
+# Creates or deletes a container that acts as a machine, with systemd, sshd and a sudo user.
+# Runs on the user's computer.
 : "${CLUSTER:?}" "${ADDRESS:?}" "${IPV6_ADDRESS?}" "${IMAGE:?}" "${PUBLISH?}"
 : "${CPUS?}" "${MEMORY_MEBIBYTES?}" "${HOST_KEY:?}" "${AUTHORIZED_KEY:?}"
 

@@ -2,7 +2,8 @@
 # Creates or deletes the cluster's Docker networks, which have no egress. Runs on the user's computer.
 : "${CLUSTER:?}" "${SUBNET:?}" "${IPV6_SUBNET?}"
 
-# Docker cannot publish ports on an internal network, so the load balancer also joins a second network, without masquerading.
+# Docker cannot publish ports on an internal network, so the load balancer also joins a second network. IP masquerading
+# is disabled on that network, so it provides no internet access.
 published=$CLUSTER-published
 
 main() {

@@ -19,7 +19,10 @@ export interface LocalMachineSpec {
     readonly address: string;
     readonly ipv6Address?: string | undefined;
     readonly size: MachineSize;
-    /** How many times the config key `replace` has replaced this machine. A new value recreates the container. */
+    /**
+     * How many times the user has replaced this machine with the config key `replace`. A new value recreates the
+     * container.
+     */
     readonly generation: number;
     /**
      * Id of the etcd restore that the cluster's data came from; empty if it was never restored. A new id recreates the
@@ -32,7 +35,7 @@ export interface LocalMachineArgs {
     readonly spec: LocalMachineSpec;
     /** Docker port mappings (`address:port:port`), separated by spaces. */
     readonly publish: string;
-    /** The SSH host, port or jump host to use instead of connecting directly to the machine's address. */
+    /** Overrides for the SSH connection. By default, SSH connects directly to the machine's IP address. */
     readonly way: Partial<Pick<Connection, "host" | "port" | "proxy">>;
     readonly login: PrivateKey;
     readonly clusterName: string;

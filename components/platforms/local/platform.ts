@@ -91,7 +91,7 @@ export interface LocalPlatformArgs {
      * Port on 127.0.0.1 that is forwarded to the load balancer's sshd. If set, the load balancer is the SSH jump host.
      */
     readonly sshPort: number | undefined;
-    /** Ports on 127.0.0.1 that are forwarded to ports 80 and 443; undefined if ingress is off. */
+    /** Localhost ports that forward to the load balancer's ports 80 and 443; undefined if ingress is off. */
     readonly webPorts?: Readonly<Record<"http" | "https", number>> | undefined;
     readonly loadBalancer: Spec;
     /** The second HAProxy machine, which shares the virtual IP with the first. */
@@ -220,7 +220,7 @@ function endpointOf({
         : { forNodes, forOperator: forNodes, certSAN: loopback };
 }
 
-/** The ingress endpoint. Its URLs point to localhost with one load balancer, and to the virtual IP with two. */
+/** The ingress endpoint. Its URLs use the virtual IP if there are two load balancers, and localhost otherwise. */
 function ingressOf({
     webPorts,
     subnet,

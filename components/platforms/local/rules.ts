@@ -74,7 +74,7 @@ function serviceAddressRules(config: ClusterConfig): string[] {
         ? addressPoolRules(config, { "the addresses for machines": machines, "the addresses for gateways": gateways })
         : outside.map(
               (range) =>
-                  `loadBalancerAddresses: ${range} is not within localSubnet ${localSubnet}; for example ${at(200)}-${at(220)}`,
+                  `loadBalancerAddresses: ${range} is not within localSubnet ${localSubnet}; use a range such as ${at(200)}-${at(220)}`,
           );
 }
 

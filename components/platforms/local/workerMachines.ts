@@ -60,8 +60,8 @@ export class WorkerMachines extends pulumi.ComponentResource {
 }
 
 /**
- * The container's delete command: `remove_container` of local-machine.sh, shortened to keep the Pulumi state small. If
- * Docker cannot kill the container, the command thaws the container's cgroups and tries again.
+ * The shell command that deletes a container. It is a shorter version of `remove_container` in local-machine.sh, to
+ * keep the Pulumi state small. If Docker cannot kill the container, the command thaws its cgroups and retries.
  */
 export function removeContainer(name: string): string {
     const thaw = 'echo THAWED | tee $(find /f -path "*$0*/freezer.state")';

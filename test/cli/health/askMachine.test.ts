@@ -72,7 +72,7 @@ describe("reportFrom", () => {
         {
             title: "a report that is none",
             ended: { code: 0, stdout: "hello", stderr: "" },
-            problem: "the report is truncated",
+            problem: "the health report is truncated",
         },
     ];
     table.forEach(({ title, ended, problem }) => {

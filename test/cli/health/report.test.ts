@@ -82,13 +82,13 @@ describe("the report of a machine", () => {
     });
 
     it("is refused when its end is missing", () => {
-        assert.throws(() => parseReport("record\t7\n"), { message: "the report is truncated" });
-        assert.throws(() => parseReport(""), { message: "the report is truncated" });
+        assert.throws(() => parseReport("record\t7\n"), { message: "the health report is truncated" });
+        assert.throws(() => parseReport(""), { message: "the health report is truncated" });
     });
 
     it("is refused with a line that means nothing", () => {
         assert.throws(() => parseReport("Welcome!\nend\n"), {
-            message: 'the report has an unexpected line "Welcome!"',
+            message: 'the health report has an unexpected line "Welcome!"',
         });
     });
 

@@ -13,7 +13,7 @@ describe("the review of an adoption", () => {
 
         assert.deepEqual(
             happenings({ steps, diagnostics: [] }).map(({ nodes, what }) => [nodes, what]),
-            [[["control-plane-1"], "takes an etcd snapshot without a restart"]],
+            [[["control-plane-1"], "takes an etcd snapshot; nothing restarts"]],
         );
     });
 

@@ -92,7 +92,7 @@ const cases: readonly (readonly [string, readonly Step[], readonly string[]])[] 
     [
         "an unfinished rollout",
         [rollout(current)],
-        ["gpu-1, gpu-2: an unfinished rollout resumes, and reconciles the node if needed"],
+        ["gpu-1, gpu-2: an interrupted rolling update resumes and reconfigures the node if needed"],
     ],
     [
         "a shared document",

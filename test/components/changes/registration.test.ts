@@ -18,7 +18,7 @@ describe("changed kubelet flags", () => {
 
         assert.equal(
             effectLines(factsOf({}), after).at(-1),
-            "worker-2: the change of node-labels takes effect only when the machine is replaced (kubeletExtraArgs)",
+            "worker-2: changing node-labels takes effect only when the machine is replaced (kubeletExtraArgs)",
         );
     });
 
@@ -69,9 +69,9 @@ describe("a node name", () => {
     const refused: [Record<string, unknown>, RegExp][] = [
         [named("a_b"), /is not a node name/],
         [named(`${"a".repeat(60)}.test`), /is not a node name/],
-        [named("worker-1"), /already names the machine worker-1/],
-        [named("load-balancer"), /already names the machine load-balancer/],
-        [{ nodes: { "worker-1": { name: "a" }, "worker-2": { name: "A" } } }, /already names the machine worker-1/],
+        [named("worker-1"), /is already used by machine worker-1/],
+        [named("load-balancer"), /is already used by machine load-balancer/],
+        [{ nodes: { "worker-1": { name: "a" }, "worker-2": { name: "A" } } }, /is already used by machine worker-1/],
         [{ ...named("a"), platform: "aws" }, /cannot be used on platform aws/],
     ];
     for (const [given, expected] of refused) {

@@ -78,10 +78,10 @@ describe("replacing a node's machine", () => {
         Object.fromEntries(members.map((name, index) => [name, `10.0.${net}.3${index + 1} key`]));
     const adminMoves = (machine: string) =>
         `hosts: ${machine} cannot be replaced or get a new SSH login in an update that removes nodes (worker-1), ` +
-        "because it runs kubectl to remove them; change the machine first, then the nodes in a second update";
+        "because it runs kubectl to remove them; change that machine first, and remove the nodes afterwards";
     const only =
         "replace: control-plane-1 is the only control plane, so no other machine holds the cluster's data; " +
-        "set controlPlaneNodes to 3 first, and replace it in a second update";
+        "set controlPlaneNodes to 3 first, and replace the machine in a second update";
     const all = { "control-plane-1": 1, "control-plane-2": 1, "control-plane-3": 1 };
     const cases: {
         title: string;
@@ -126,7 +126,7 @@ describe("replacing a node's machine", () => {
             to: external(["etcd-1"], { "etcd-1": 1 }),
             expected: [
                 "replace: etcd-1 is the only member of etcd, so no other machine holds the cluster's data; " +
-                    "set etcdNodes to 3 first, and replace it in a second update",
+                    "set etcdNodes to 3 first, and replace the machine in a second update",
             ],
         },
         {
@@ -227,7 +227,7 @@ describe("replacing a node's machine", () => {
             to: { ...external(["etcd-1"]), machines: { "etcd-1": "10.0.0.32 key" } },
             expected: [
                 "hosts: etcd-1 is the only member of etcd, so no other machine holds the cluster's data; " +
-                    "set etcdNodes to 3 first, and replace it in a second update",
+                    "set etcdNodes to 3 first, and replace the machine in a second update",
             ],
         },
         {
@@ -344,7 +344,7 @@ describe("replacing a node's machine", () => {
     it("is refused for more nodes than Pulumi's parallelism, which would deadlock", () => {
         assert.deepEqual(parallelismRules(cluster(3), cluster(3, many), 4), []);
         assert.deepEqual(parallelismRules(cluster(3), cluster(3, many), 3), [
-            "4 nodes would be replaced and wait for each other, but Pulumi runs only 3 operations in parallel; " +
+            "4 node replacements would wait for each other, but Pulumi runs only 3 operations in parallel; " +
                 "put PULUMI_PARALLEL=5 in front of the command",
         ]);
     });
@@ -359,6 +359,6 @@ describe("replacing a node's machine", () => {
     it("is limited by parallelism for etcd members on AWS, which are removed first", () => {
         const after = { ...external(members, { "etcd-1": 1, "etcd-2": 1 }), platform: "aws" as const };
 
-        assert.match(parallelismRules(external(members), after, 1).join(), /^2 nodes would be replaced/);
+        assert.match(parallelismRules(external(members), after, 1).join(), /^2 node replacements/);
     });
 });

@@ -37,7 +37,7 @@ describe("rotationRules", () => {
         ["a skipped phase", [facts, sign, undefined], /use no rotation or \{version: 2, phase: trust\}$/],
         ["a new cluster", [undefined, trust, undefined], /not been created/],
         ["a lost record", [finish, facts, undefined], /lacks the record/],
-        ["autoscaling", [facts, { ...trust, autoscalingPools: ["spot"] }, undefined], /instances of spot/],
+        ["autoscaling", [facts, { ...trust, autoscalingPools: ["spot"] }, undefined], /pools \(spot\)/],
         ["an upgrade", [facts, { ...trust, kubernetesVersion: "1.99.0" }, undefined], /with an upgrade/],
         ["a removal", [facts, { ...trust, workerNodes: ["worker-1"] }, undefined], /machines \(worker-2\)/],
         [

@@ -44,7 +44,7 @@ describe("machineProblems", () => {
         ["admin", "nothing on it", {}],
         ["admin", "a kubelet", { node: "a" }, /is a node/],
         ["load-balancer", "the claim of a lost state", { claim: "dev" }],
-        ["load-balancer", "another CA", { haproxy: other }, /no HAProxy here trusts/],
+        ["load-balancer", "another CA", { haproxy: other }, /no HAProxy that trusts/],
         ["worker-1", "a BOM and CRLF", { "ca.crt": base64(`\uFEFF${pki.ca.certPem.replaceAll("\n", "\r\n")}`) }],
         ["worker-1", "no CA", { "ca.crt": undefined }, /match pki.ca$/],
         ["worker-1", "two CAs", { "ca.crt": base64(pki.ca.certPem + pki.etcdCa.certPem) }, /match pki.ca$/],

@@ -266,7 +266,7 @@ describe("etcd-settle.sh", () => {
 
         assert.match(
             run.stderr,
-            /seen: {4}another member of etcd is missing or not healthy: 10\.0\.0\.33: is unhealthy\n/,
+            /seen: {4}another etcd member is missing or not healthy: 10\.0\.0\.33: is unhealthy\n/,
         );
         assert.equal(node.read(unit), "the unit\n");
         assert.deepEqual(node.calls("systemctl"), []);

@@ -11,7 +11,7 @@ describe("initialized.sh", () => {
         assert.equal(run.status, 97);
         assert.match(
             run.stderr,
-            /seen: {4}the Pulumi state has nodes, but lacks the init step that created their cluster\n/,
+            /seen: {4}the Pulumi state has nodes, but lacks the resource that initialized the cluster\n/,
         );
         assert.deepEqual(node.calls(), []);
     });

@@ -61,7 +61,7 @@ describe("set-encryption.sh", () => {
     });
 
     for (const version of [1, 2]) {
-        it(`neither overwrites nor shows a different key of version ${version}`, () => {
+        it(`neither overwrites nor shows a different encryption key for version ${version}`, () => {
             run(2, 2);
             const before = node.read(FILE).replace(`secret${version}`, "secret9");
             node.write(FILE, before);
@@ -69,7 +69,7 @@ describe("set-encryption.sh", () => {
             const { status, stdout, stderr } = run(2, 2);
 
             assert.deepEqual([status, node.read(FILE)], [97, before]);
-            assert.match(stderr, new RegExp(`a different key of version ${version}`));
+            assert.match(stderr, new RegExp(`a different encryption key for version ${version}`));
             assert.doesNotMatch(stdout + stderr, /secret\d/);
         });
     }
@@ -84,7 +84,7 @@ describe("set-encryption.sh", () => {
         const { stdout, stderr } = run(1, 1);
         node.stub("kubectl", metric(`$(sha256sum <${node.path(FILE)} | cut -c1-64)`));
 
-        assert.match(stderr, /seen: +the API server has not loaded the keys/);
+        assert.match(stderr, /seen: +the API server has not loaded the encryption keys/);
         assert.doesNotMatch(stdout + stderr, /secret1/);
         assert.equal(run(1, 1).status, 0);
     });

@@ -10,9 +10,9 @@ describe("adoptionRules", () => {
         [{ adoption: "observe" }],
         [{ adoption: "manage", rotation, restoreFrom: "a.db", replace: ["worker-1"] }],
         [{ adoption: "manage", etcd: "external" }, /etcd: stacked/],
-        [{ adoption: "observe", rotation }, /^rotation: is not possible/],
-        [{ adoption: "observe", restoreFrom: "a.db" }, /^restoreFrom: is not possible/],
-        [{ adoption: "observe", replace: ["worker-1"] }, /^replace: is not possible/],
+        [{ adoption: "observe", rotation }, /^rotation: cannot be used/],
+        [{ adoption: "observe", restoreFrom: "a.db" }, /^restoreFrom: cannot be used/],
+        [{ adoption: "observe", replace: ["worker-1"] }, /^replace: cannot be used/],
     ];
     for (const [given, problem] of cases) {
         it(`${problem ? "refuses" : "accepts"} ${JSON.stringify(given)}`, () => {

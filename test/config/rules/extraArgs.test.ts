@@ -40,7 +40,7 @@ describe("extra flags", () => {
                     "leave it out",
                 "etcdExtraArgs: force-new-cluster would make each member form a new single-member cluster whenever it starts; " +
                     "leave it out, and use restoreFrom to recover from lost quorum",
-                "etcdExtraArgs: wal-dir would store data where restarts and restores do not look for it; leave it out",
+                "etcdExtraArgs: wal-dir would move etcd data to where it is not found after a restart or restore; leave it out",
                 "etcdExtraArgs: strict-reconfig-check must stay true, or a membership change could lose quorum; " +
                     "leave it out",
                 "etcdExtraArgs: unsafe-no-fsync loses data when a machine crashes; leave it out",
@@ -244,7 +244,7 @@ describe("extra flags", () => {
                 'apiServerExtraArgs: enable-admission-plugins: "AlwaysPullImages,EventRateLimit" lacks NodeRestriction, ' +
                     "which stops a kubelet from modifying other nodes; write NodeRestriction,AlwaysPullImages,EventRateLimit",
                 "apiServerExtraArgs: disable-admission-plugins: ServiceAccount must stay enabled, or kubelets would be unrestricted or pods " +
-                    "would get no tokens; remove it from the list",
+                    "would get no tokens; do not list required plugins in this flag",
             ],
         },
         {
@@ -293,7 +293,7 @@ describe("extra flags", () => {
                 'schedulerExtraArgs: bind-address: "localhost" would make the health check fail on some control planes; ' +
                     "use 127.0.0.1 or 0.0.0.0",
                 'etcdExtraArgs: listen-metrics-urls: "http://10.0.0.5:2381" is not the URL that etcd health checks use; ' +
-                    "begin with http://127.0.0.1:2381 or http://0.0.0.0:2381",
+                    "start the list with http://127.0.0.1:2381 or http://0.0.0.0:2381",
                 "etcdExtraArgs: enable-grpc-gateway must stay true so `npm run status` can query etcd; leave it out",
             ],
         },

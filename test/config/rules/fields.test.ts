@@ -26,8 +26,8 @@ describe("fields of the kubelet and of kube-proxy", () => {
                 "kubelet: serverTLSBootstrap makes kubelets wait for certificates that nothing approves, " +
                     "so logs and exec fail on every node; leave it out",
                 "kubelet: registerNode must stay true for nodes to join; leave it out",
-                "kubelet: port is fixed, since firewall rules and health checks use the default port; leave it out",
-                "kubelet: healthzPort is fixed, since kubeadm checks kubelet health on the default port; leave it out",
+                "kubelet: port cannot change: firewall rules and health checks use the default port; leave it out",
+                "kubelet: healthzPort cannot change: kubeadm checks kubelet health on the default port; leave it out",
                 "kubelet: address would give all nodes the same address; leave it out",
                 "workerPools: gpu: kubelet: registerWithTaints cannot be set here; " +
                     "set controlPlaneTaints, workerTaints or the taints of a pool",

@@ -75,7 +75,7 @@ describe("haproxy", () => {
     without.forEach(({ title, platform }) => {
         it(`are refused where there is no HAProxy: ${title}`, () => {
             assert.deepEqual(problemsOf({ ...platform, haproxy: { defaults: "timeout client 1h" } }), [
-                "haproxy: this cluster has no managed HAProxy; leave it out, and configure your own load balancer",
+                "haproxy: this cluster has no managed HAProxy; remove this key, and configure your own load balancer",
             ]);
         });
     });

@@ -8,7 +8,7 @@ describe("the network", () => {
         {
             title: "a subnet has host bits",
             given: { podSubnet: "10.244.1.0/16" },
-            expected: ['podSubnet: "10.244.1.0/16" is not the first address of its network; write 10.244.0.0/16'],
+            expected: ['podSubnet: "10.244.1.0/16" has host bits set; write 10.244.0.0/16'],
         },
         {
             title: "policies are to be enforced in a pod network of the user's own",
@@ -45,14 +45,14 @@ describe("the network", () => {
             title: "the pod subnet has too few parts",
             given: { podSubnet: "10.244.0.0/22" },
             expected: [
-                "podSubnet: 10.244.0.0/22 has room for 4 nodes with a /24 each, but the cluster needs 5; use a /21 or larger",
+                "podSubnet: 10.244.0.0/22 has room for 4 nodes with a /24 each, but the cluster needs 5; use a /21 or a shorter prefix",
             ],
         },
         {
             title: "the pod subnet is smaller than one part",
             given: { podSubnet: "10.244.0.0/25" },
             expected: [
-                "podSubnet: 10.244.0.0/25 has room for 0 nodes with a /24 each, but the cluster needs 5; use a /21 or larger",
+                "podSubnet: 10.244.0.0/25 has room for 0 nodes with a /24 each, but the cluster needs 5; use a /21 or a shorter prefix",
             ],
         },
         {
@@ -63,7 +63,7 @@ describe("the network", () => {
             },
             expected: [
                 "podSubnet: 10.244.0.0/16 has room for 256 nodes with a /24 each, but the cluster needs 280, " +
-                    "55 of them for surge nodes during replacements; use a /15 or larger",
+                    "55 of them for surge nodes during replacements; use a /15 or a shorter prefix",
             ],
         },
         {
@@ -71,7 +71,7 @@ describe("the network", () => {
             given: { ...aws, workerNodes: 252, replace: ["worker-1", "worker-2"] },
             expected: [
                 "podSubnet: 10.244.0.0/16 has room for 256 nodes with a /24 each, but the cluster needs 257, " +
-                    "2 of them for surge nodes during replacements; use a /15 or larger",
+                    "2 of them for surge nodes during replacements; use a /15 or a shorter prefix",
             ],
         },
         {
@@ -81,7 +81,7 @@ describe("the network", () => {
                 controllerManagerExtraArgs: { "node-cidr-mask-size-ipv4": 20 },
             },
             expected: [
-                "podSubnet: 10.244.0.0/16 has room for 16 nodes with a /20 each, but the cluster needs 23; use a /15 or larger",
+                "podSubnet: 10.244.0.0/16 has room for 16 nodes with a /20 each, but the cluster needs 23; use a /15 or a shorter prefix",
             ],
         },
         {
@@ -91,7 +91,7 @@ describe("the network", () => {
                 controllerManagerExtraArgs: { "node-cidr-mask-size": ["26", "24"] },
             },
             expected: [
-                "podSubnet: 10.244.0.0/22 has room for 4 nodes with a /24 each, but the cluster needs 5; use a /21 or larger",
+                "podSubnet: 10.244.0.0/22 has room for 4 nodes with a /24 each, but the cluster needs 5; use a /21 or a shorter prefix",
             ],
         },
         {
@@ -151,9 +151,9 @@ describe("the network", () => {
             given: { kubelet: { maxPods: 256 }, workerPools: { gpu: { count: 1, kubelet: { maxPods: 500 } } } },
             expected: [
                 "kubelet: maxPods: 256 exceeds the IP capacity of each node's /24 of podSubnet; " +
-                    "use up to 255, or a lower node-cidr-mask-size in controllerManagerExtraArgs, which applies only to nodes that join afterwards",
+                    "use up to 255, or a lower node-cidr-mask-size in controllerManagerExtraArgs (existing nodes keep their current pod CIDR)",
                 "workerPools: gpu: kubelet: maxPods: 500 exceeds the IP capacity of each node's /24 of podSubnet; " +
-                    "use up to 255, or a lower node-cidr-mask-size in controllerManagerExtraArgs, which applies only to nodes that join afterwards",
+                    "use up to 255, or a lower node-cidr-mask-size in controllerManagerExtraArgs (existing nodes keep their current pod CIDR)",
             ],
         },
         {
@@ -161,7 +161,7 @@ describe("the network", () => {
             given: { kubelet: { maxPods: 64 }, controllerManagerExtraArgs: { "node-cidr-mask-size-ipv4": "26" } },
             expected: [
                 "kubelet: maxPods: 64 exceeds the IP capacity of each node's /26 of podSubnet; " +
-                    "use up to 63, or a lower node-cidr-mask-size-ipv4 in controllerManagerExtraArgs, which applies only to nodes that join afterwards",
+                    "use up to 63, or a lower node-cidr-mask-size-ipv4 in controllerManagerExtraArgs (existing nodes keep their current pod CIDR)",
             ],
         },
         {
@@ -176,12 +176,12 @@ describe("the network", () => {
         {
             title: "the service subnet is too large",
             given: { serviceSubnet: "11.0.0.0/8" },
-            expected: ["serviceSubnet: 11.0.0.0/8 is too large; Kubernetes allows at most a /12"],
+            expected: ["serviceSubnet: 11.0.0.0/8 is too large; the shortest prefix allowed is /12"],
         },
         {
             title: "the service subnet is too small",
             given: { serviceSubnet: "10.96.0.0/29" },
-            expected: ["serviceSubnet: 10.96.0.0/29 is too small; use a /28 or larger"],
+            expected: ["serviceSubnet: 10.96.0.0/29 is too small; use a /28 or a shorter prefix"],
         },
         {
             title: "the machines' subnet is too small",

@@ -33,7 +33,8 @@ describe("etcdSnapshots", () => {
         {
             title: "another key",
             given: { interval: "6h" },
-            expected: 'etcdSnapshots: "interval" is not known; snapshots have every, keep, to, endpoint, region, ca',
+            expected:
+                'etcdSnapshots: "interval" is not known; the valid fields are every, keep, to, endpoint, region, ca',
         },
         {
             title: "text",

@@ -45,7 +45,7 @@ describe("settings with which a component would not work", () => {
         [{ kubelet: { shutdownGracePeriodCriticalPods: "30s" } }, "must not exceed shutdownGracePeriod"],
         [
             { apiServerExtraArgs: { "oidc-issuer-url": "https://id.test" } },
-            "oidc-issuer-url needs a value for oidc-client-id",
+            "oidc-issuer-url requires you to also set oidc-client-id",
         ],
         [{ ...auditLog, ...apiServer({ tty: true }) }, "/var/log/audit/a.log, which is not mounted"],
         [apiServer({ image: "images.test:5000/kube-apiserver:v1.35.4" }), "violates the version skew policy"],

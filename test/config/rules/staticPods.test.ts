@@ -54,7 +54,7 @@ describe("volumes and variables of static pods", () => {
         {
             title: "a volume of kubeadm's",
             given: [{ ...audit, name: "k8s-certs" }],
-            expected: "extraVolumes: apiServer: k8s-certs is the name of a kubeadm volume; use another name",
+            expected: "extraVolumes: apiServer: k8s-certs is a volume name that kubeadm uses; use another name",
         },
         {
             title: "the place of one of kubeadm's",
@@ -124,7 +124,7 @@ describe("volumes and variables of static pods", () => {
         assert.deepEqual(problemsOf({ extraEnvs: { apiServer: { ...proxy, NO_PROXY: "10.0.0.0/8,.svc" } } }), []);
         assert.deepEqual(problemsOf({ extraEnvs: { apiServer: proxy } }), [
             "extraEnvs: apiServer: HTTPS_PROXY would also apply to traffic bound for nodes, pods and Services; " +
-                "add NO_PROXY with 10.244.0.0/16,10.96.0.0/12,.svc,.cluster.local and the network of the nodes",
+                "add NO_PROXY with 10.244.0.0/16,10.96.0.0/12,.svc,.cluster.local and the CIDR of the node network",
         ]);
     });
 

@@ -55,9 +55,9 @@ describe("sysctls", () => {
             name: "vm.*",
             value: 0,
             problem:
-                " may have a glob only in the name of a network interface; for example net.ipv4.conf.lxc*.rp_filter",
+                " can have a wildcard only in the network interface name; for example net.ipv4.conf.lxc*.rp_filter",
         },
-        { name: "kernel.hostname", value: "node", problem: " would give all nodes the same name; leave it out" },
+        { name: "kernel.hostname", value: "node", problem: " would give all nodes the same hostname; leave it out" },
         {
             name: "net.netfilter.nf_conntrack_max",
             value: 524288,

@@ -88,7 +88,7 @@ describe("values", () => {
             given: { apiServerExtraArgs: { "disable-admission-plugins": "DefaultStorageClass, ServiceAccount" } },
             expected: [
                 "apiServerExtraArgs: disable-admission-plugins: ServiceAccount must stay enabled, or kubelets would be unrestricted " +
-                    "or pods would get no tokens; remove it from the list",
+                    "or pods would get no tokens; do not list required plugins in this flag",
             ],
         },
         {

@@ -14,7 +14,7 @@ describe("a host key", () => {
     it("is told where it is when it is of another kind", () => {
         assert.equal(
             hostKeyProblem("ssh-rsa AAAAB3", "the machine"),
-            '"ssh-rsa AAAAB3" is neither an ed25519 nor an ecdsa host key; copy it from the machine\'s ' +
+            '"ssh-rsa AAAAB3" is neither an ed25519 nor an ecdsa host key; copy the key from the machine\'s ' +
                 "/etc/ssh/ssh_host_ed25519_key.pub, or in FIPS mode from ssh_host_ecdsa_key.pub",
         );
     });

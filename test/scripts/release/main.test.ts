@@ -48,7 +48,7 @@ describe("npm run release", () => {
         const { status, stderr } = release("git tag -am A v1.2.0; git commit --allow-empty -m B; echo >>LICENSE");
 
         assert.equal(status, 1);
-        assert.match(stderr, /^release 1.2.0 has 2 problems:\n {2}tag: .*\n {2}working tree: not committed: LICENSE;/);
+        assert.match(stderr, /^release 1.2.0 has 2 problems:\n {2}tag: .*\n {2}working tree: changed files: LICENSE;/);
     });
 
     it("refuses while a scenario has not passed", () => {

@@ -48,7 +48,7 @@ describe("a release", () => {
         {
             title: "changes that are not committed",
             given: { changed: ["a", "b", "c", "d", "e", "f", "g"] },
-            expected: "working tree: not committed: a, b, c, d, e and 2 more; commit or discard the changes",
+            expected: "working tree: changed files: a, b, c, d, e and 2 more; commit or discard the changes",
         },
         {
             title: "files missing in the tarball",
@@ -64,7 +64,7 @@ describe("a release", () => {
         {
             title: "a file in the tarball that git ignores",
             packed: [...whole, "base/key.pem"],
-            expected: "tarball: not tracked by git: base/key.pem; commit or remove the files",
+            expected: "tarball: has untracked files: base/key.pem; commit or remove the files",
         },
     ]) {
         it(`is refused with ${title}`, () => {
@@ -82,8 +82,8 @@ describe("a release", () => {
             `## Unreleased\n- Zones.\n${section}`,
             '"## Unreleased" has entries; move them to 1.2.0, or raise the version',
         ],
-        ["## 1.2.0\n- Pools.", `"## 1.2.0" has no valid date; for example ${wanted}`],
-        ["## 1.2.0 - 2026-02-30\n- Pools.", `"## 1.2.0 - 2026-02-30" has no valid date; for example ${wanted}`],
+        ["## 1.2.0\n- Pools.", `"## 1.2.0" has no valid date; write ${wanted}`],
+        ["## 1.2.0 - 2026-02-30\n- Pools.", `"## 1.2.0 - 2026-02-30" has no valid date; write ${wanted}`],
         ["## 1.2.0 - 2026-05-01\n\n### Clusters\n", "1.2.0 has no entries; list the changes that users will notice"],
         [section + section, "1.2.0 has 2 sections; merge them"],
     ] as const) {

@@ -16,7 +16,7 @@ const workersPerRow = 6;
 const namedWorkers = 24;
 const square = 18;
 
-/** The cluster as one SVG: load balancers on top, control planes with etcd, workers below. */
+/** Draws the cluster as an SVG diagram. From top to bottom: load balancers, control planes and etcd, workers. */
 export function picture(status: Status): string {
     const controlPlanes = status.nodes.filter(({ role }) => role === "control-plane");
     const isStacked = controlPlanes.some(({ name }) => status.etcd.some((member) => member.name === name));

@@ -1,7 +1,7 @@
 import type { Health } from "../../../health/finding";
 import { escape } from "./escape";
 
-/** A machine in the picture. */
+/** A box that represents one machine in the cluster diagram. */
 export interface Box {
     readonly name: string;
     readonly health: Health;
@@ -86,7 +86,7 @@ export function squareSvg(args: {
     return `<g class="square ${health}">${title}${rect}${sign}</g>`;
 }
 
-/** Shortens a text in the middle, because names differ in their suffixes. */
+/** Shortens text by replacing its middle with "…". The end is kept, because machine names often differ only there. */
 export function short(text: string, letters: number): string {
     const kept = Math.max(2, Math.floor(letters) - 1);
     return text.length > letters ? `${text.slice(0, Math.ceil(kept / 2))}…${text.slice(-Math.floor(kept / 2))}` : text;

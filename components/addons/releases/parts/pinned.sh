@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Downloads the files of a release.
+# Downloads charts and manifests, and verifies their checksums.
 : "${PINS[@]-}"
 
-# get_pinned INDEX: downloads a file with `get`, verifies it against the checksum PINS[INDEX], and prints its path.
-# `get` alone ignores that checksum when it downloads from a mirror.
+# get_pinned INDEX: downloads a file, verifies it against the checksum PINS[INDEX], and prints its path. The download
+# function `get` is not enough, because it ignores that checksum for files from a mirror.
 get_pinned() {
   local file seen
   file=$(get "addon-$1") || exit

@@ -41,7 +41,7 @@ put_with_retries() {
   echo "$answer"
 }
 
-# put FILE PATH OPTION...: prints the response body, then the HTTP status.
+# put FILE PATH OPTION...: uploads the file with one PUT request. Prints the response body, then the HTTP status.
 put() {
   local trust=()
   [[ -z $CA ]] || { echo "$CA" >ca.crt && trust=(--cacert ca.crt); }

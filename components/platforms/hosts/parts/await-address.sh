@@ -11,7 +11,7 @@ await_address() {
   case $ROLE in
   # A bastion or load balancer may be behind NAT, so it is not an error if no interface has the address.
   bastion | load-balancer)
-    wait_for 120 "the address $ADDRESS" has_own_address || phase "assuming that $ADDRESS is forwarded to this machine"
+    wait_for 120 "the address $ADDRESS" has_own_address || phase "assuming that $ADDRESS is forwarded here by NAT"
     ;;
   *)
     wait_for 300 "the address $ADDRESS" has_own_address ||

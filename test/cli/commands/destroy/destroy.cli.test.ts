@@ -151,7 +151,7 @@ describe("npm stop", () => {
         const run = stop(theirs);
 
         assert.equal(run.status, 0, run.stderr);
-        assert.match(run.stdout, /^stopped; /);
+        assert.match(run.stdout, /^done; /);
         assert.deepEqual(calls(`pulumi --cwd ${folder} `), ["--non-interactive stack select dev"]);
     });
 
@@ -261,7 +261,7 @@ describe("npm stop", () => {
             const run = stop();
 
             assert.equal(run.status, 1);
-            assert.match(run.stderr, /load balancers for Service shop\/web, Ingress shop\/api, Gateway shop\/door, /);
+            assert.match(run.stderr, /load balancers for Service shop\/web, Ingress shop\/api, Gateway shop\/door; /);
             assert.deepEqual(destroying(), []);
             assert.ok(existsSync(join(folder, stackFile)));
         });

@@ -68,7 +68,7 @@ describe("a stack that a backend of the user's does not have", () => {
             PULUMI_STACK: "acme/dev",
         });
 
-        assert.match(run.stderr, /^the organization of acme\/dev is in Pulumi Cloud, and you are not logged in; /);
+        assert.match(run.stderr, /^acme\/dev names a Pulumi Cloud organization, but you are not logged in; /);
     });
 
     function calls(): string[] {

@@ -89,7 +89,7 @@ describe("a rolling reboot", () => {
             "during an upgrade",
             ({ drained }: FakeCluster) => drained.set("worker-2", "1.37.1"),
             two,
-            /worker-2: is still drained by a reboot or pulumi up/,
+            /worker-2: is still drained, because a reboot or pulumi up/,
         ],
     ] as const) {
         it(`touches nothing ${title}`, async () => {

@@ -71,7 +71,7 @@ describe("repair-machine.sh", () => {
         it("fails if the kubelet does not register it", () => {
             node.stub("kubectl", { "get node ": "echo NotFound; exit 1" });
 
-            assert.match(repair("register").stderr, /the kubelet does not register its Node: NotFound/);
+            assert.match(repair("register").stderr, /the kubelet did not register its Node: NotFound/);
         });
     });
 

@@ -23,7 +23,7 @@ describe("the health rule for the pod network", () => {
         {
             title: "reports a node that the cluster's DNS does not answer",
             network: { ...works, hasDns: false },
-            expected: "cluster DNS does not respond on this node",
+            expected: "this node cannot reach cluster DNS",
         },
     ];
 
@@ -57,7 +57,7 @@ describe("the health rule for the pod network", () => {
         const names = describedCluster().machines.map(({ name }) => name);
         const machines = Object.fromEntries(names.slice(1).map((name) => [name, { network }]));
 
-        assert.deepEqual(findings({ machines }), ["wrong, cluster, cluster: cluster DNS does not respond on any node"]);
+        assert.deepEqual(findings({ machines }), ["wrong, cluster, cluster: no node can reach cluster DNS"]);
     });
 
     it("does not miss the rules of what the cluster does not have", () => {

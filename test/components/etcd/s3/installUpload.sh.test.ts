@@ -29,7 +29,7 @@ describe("install-upload.sh", () => {
 
         const { stderr } = install("echo HTTP 403; exit 1", "update");
 
-        assert.match(stderr, /FAILED {2}etcd-1, while: sending a snapshot of etcd to S3\n {2}seen: +HTTP 403\n/);
+        assert.match(stderr, /FAILED {2}etcd-1, while: uploading an etcd snapshot to S3\n {2}seen: +HTTP 403\n/);
         assert.deepEqual(node.files(), before);
     });
 

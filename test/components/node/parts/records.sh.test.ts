@@ -46,7 +46,7 @@ describe("what a cluster records of its configuration", () => {
         assert.deepEqual(phases(run).slice(1, -1), [
             "stopping kube-apiserver",
             "starting kube-apiserver",
-            "recording the configuration in the cluster",
+            "uploading the configuration to the kubeadm ConfigMaps",
             "updating kubeadm's addons",
         ]);
         assert.deepEqual(records(), [upload, ...addons]);

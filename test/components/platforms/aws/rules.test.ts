@@ -101,7 +101,7 @@ describe("the keys of platform aws", () => {
             title: "subnets without their VPC",
             given: { awsVpc: { privateSubnets: ["subnet-1a"] } },
             expected: [
-                "awsVpc: privateSubnets and publicSubnets require an existing VPC; set its id, or leave them out",
+                "awsVpc: privateSubnets and publicSubnets require an existing VPC; set id, or remove both lists",
             ],
         },
         {
@@ -113,8 +113,8 @@ describe("the keys of platform aws", () => {
             title: "a VPC without a subnet for each zone",
             given: { awsVpc: { id: "my-vpc", privateSubnets: ["subnet-1a", "b", "subnet-1c"], publicSubnets: [] } },
             expected: [
-                'awsVpc: id: "my-vpc" is not a VPC id; for example vpc-0a1b2c3d',
-                'awsVpc: privateSubnets: "b" is not a subnet id; for example subnet-0a1b2c3d',
+                'awsVpc: id: "my-vpc" is not a VPC id (such as vpc-0a1b2c3d)',
+                'awsVpc: privateSubnets: "b" is not a subnet id (such as subnet-0a1b2c3d)',
                 "awsVpc: publicSubnets: 0 subnets are given for 3 zones; list one per zone, in the order of awsZones",
             ],
         },
@@ -123,7 +123,7 @@ describe("the keys of platform aws", () => {
             given: { awsAllowedCidrs: ["203.0.113.7", "203.0.113.7/24"] },
             expected: [
                 'awsAllowedCidrs: "203.0.113.7" is not an IPv4 CIDR; for example 203.0.113.7/32',
-                'awsAllowedCidrs: "203.0.113.7/24" is not the first address of its network; write 203.0.113.0/24',
+                'awsAllowedCidrs: "203.0.113.7/24" has host bits set; write 203.0.113.0/24',
             ],
         },
         {
@@ -156,7 +156,7 @@ describe("the keys of platform aws", () => {
             expected: [
                 'awsBastion: host: "http://bastion" is neither a name nor an address; for example bastion.example.com',
                 'awsBastion: user: "Admin!" is not a valid user name; for example admin',
-                'awsBastion: hostKey: "ssh-rsa AAAA" is neither an ed25519 nor an ecdsa host key; copy it from the bastion\'s ' +
+                'awsBastion: hostKey: "ssh-rsa AAAA" is neither an ed25519 nor an ecdsa host key; copy the key from the bastion\'s ' +
                     "/etc/ssh/ssh_host_ed25519_key.pub, or in FIPS mode from ssh_host_ecdsa_key.pub",
                 'awsBastion: from: "sg" is not an IPv4 CIDR; for example 10.0.0.10/32; ' +
                     "or give the bastion's security group, for example sg-0a1b2c3d",
@@ -238,7 +238,7 @@ describe("the keys of platform aws", () => {
             title: "machines that are none",
             given: { awsMachines: { worker: { type: "large", disk: 8 } } },
             expected: [
-                'awsMachines: worker: type: "large" is not an instance type; for example m7g.large',
+                'awsMachines: worker: type: "large" is not an instance type (such as m7g.large)',
                 "awsMachines: worker: disk: 8 GiB is too small; use 16 or more",
             ],
         },

@@ -43,7 +43,7 @@ describe("the preview of platform aws", () => {
 
         assert.deepEqual(await warningsOf(existing, answers), [
             "awsVpc: machines in vpc-1a use 192.0.2.53 for DNS, but only the Amazon-provided resolver knows the name of " +
-                "the API server; forward that name to the Amazon resolver, or use AmazonProvidedDNS in the DHCP options",
+                "the API server; forward queries for that name to the Amazon resolver, or use AmazonProvidedDNS in the DHCP options",
         ]);
     });
 

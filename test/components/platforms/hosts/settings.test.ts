@@ -82,7 +82,7 @@ describe("machines that are there", () => {
     });
     /** The problems reported for missing nodes and for a missing load balancer. */
     const nothingGiven = [
-        `hosts: no machine is given for control-plane-1, worker-1; for example control-plane-1: ${example}`,
+        `hosts: no machine is given for control-plane-1, worker-1; add an entry such as control-plane-1: ${example}`,
         "hosts: add either a machine named load-balancer to run HAProxy, or, if you have your own " +
             "load balancer, a machine named admin to run kubectl",
     ];
@@ -96,7 +96,7 @@ describe("machines that are there", () => {
             title: "a name is misspelt",
             given: { hosts: hostsOf(["load-balancer", "control-plane-1", "wroker-1"]) },
             expected: [
-                `hosts: no machine is given for worker-1; for example worker-1: ${example}`,
+                `hosts: no machine is given for worker-1; add an entry such as worker-1: ${example}`,
                 'hosts: "wroker-1" is not a machine of this cluster; did you mean worker-1?',
             ],
         },
@@ -119,7 +119,7 @@ describe("machines that are there", () => {
             title: "the number of a name is that of no node",
             given: { hosts: hostsOf(["load-balancer", "control-plane-1", "worker-2"]) },
             expected: [
-                `hosts: no machine is given for worker-1; for example worker-1: ${example}`,
+                `hosts: no machine is given for worker-1; add an entry such as worker-1: ${example}`,
                 'hosts: "worker-2" is not a machine of this cluster; raise the node count of its pool, or remove the entry',
             ],
         },
@@ -131,7 +131,7 @@ describe("machines that are there", () => {
         {
             title: "there are two ways",
             given: { hosts: hostsOf([...names, "admin"]) },
-            expected: ["hosts: kubectl runs on the load-balancer, so admin is not needed; remove it"],
+            expected: ["hosts: kubectl runs on the load-balancer, so admin is not needed; remove the admin entry"],
         },
         {
             title: "the way of the user's is not named",
@@ -158,7 +158,7 @@ describe("machines that are there", () => {
             expected: [
                 "controlPlaneEndpoint: the load-balancer does not listen on port 443; use 6443",
                 "controlPlaneEndpoint: 10.0.0.2 is the address of control-plane-1, not of the load-balancer; " +
-                    "use 10.0.0.1, or leave it out",
+                    "use 10.0.0.1, or remove the key",
             ],
         },
         {
@@ -183,7 +183,7 @@ describe("machines that are there", () => {
             given: changed({ address: "worker-1.example.com" }),
             expected: [
                 'hosts: worker-1: address: "worker-1.example.com" is not an IPv4 address that the other machines can reach; ' +
-                    "for example 10.0.0.11",
+                    "expected a value like 10.0.0.11",
             ],
         },
         {
@@ -200,7 +200,7 @@ describe("machines that are there", () => {
                 'hosts: worker-1: host: "10.0.0.256" is neither a name nor an address; for example node.example.com',
                 'hosts: worker-1: user: "The Admin" is not a valid user name; for example admin',
                 'hosts: worker-1: hostKey: "ssh-rsa AAAA" is neither an ed25519 nor an ecdsa host key; ' +
-                    "copy it from the machine's /etc/ssh/ssh_host_ed25519_key.pub, or in FIPS mode from ssh_host_ecdsa_key.pub",
+                    "copy the key from the machine's /etc/ssh/ssh_host_ed25519_key.pub, or in FIPS mode from ssh_host_ecdsa_key.pub",
             ],
         },
         {

@@ -91,7 +91,7 @@ describe("assignHosts", () => {
 
     it("refuses a machine too many", () => {
         assert.throws(() => assignHosts([...Object.keys(all), "new-1"], all), {
-            message: "all 60 addresses for nodes of workerPools are in use",
+            message: "all 60 IP addresses reserved for workerPools nodes are in use",
         });
     });
 

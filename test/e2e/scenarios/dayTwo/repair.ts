@@ -141,7 +141,7 @@ describe("status and repair, on a component in another project", () => {
         );
         await assertAdviceWorks(cluster, alreadyDone(damage.upgradeBlockers));
         await shell(cluster, "k delete poddisruptionbudget strict");
-        assert.match(await project.cli("status", "--upgrade-to", nextMinor).succeeds(), /Nothing stops the upgrade/);
+        assert.match(await project.cli("status", "--upgrade-to", nextMinor).succeeds(), /Nothing blocks the upgrade/);
         await project.configure("settings", settings);
     });
 
