@@ -41,13 +41,13 @@ config:
     description: Workers to remove from the cluster, by name; for example [worker-2]
     default: []
   replace:
-    description: "Machines to replace: a node, an etcd member, a load balancer, admin or bastion; for example [control-plane-1]"
+    description: "Names of machines to replace: nodes, etcd members, load balancers, or the machine that runs kubectl (admin or bastion); for example [control-plane-1]"
     default: []
   deletionProtection:
     description: Protects the cluster from being destroyed, and requires confirmDeletion for config changes that lose data; for example true
     default: false
   confirmDeletion:
-    description: Names of the pools, nodes, keys or other items whose data you agree to lose; for example [worker-2]
+    description: Confirms changes that would otherwise be refused because they lose data; for example [worker-2]
     default: []
   workerMaxUnavailable:
     description: How many nodes of the pool worker may be unavailable at a time; percentages are rounded up; for example 25%
@@ -104,7 +104,7 @@ config:
     description: "Extra flags for the kubelet on all nodes; for example {v: 2}"
     default: ""
   cloudProvider:
-    description: Set to external if you install a cloud controller manager to initialize the nodes, otherwise none; for example external
+    description: Set to external if the nodes are initialized by a cloud controller manager that you install, otherwise none; for example external
     default: ""
   kubeProxy:
     description: "KubeProxyConfiguration fields for all nodes; for example {metricsBindAddress: 0.0.0.0:10249}"
@@ -161,16 +161,16 @@ config:
     description: "StorageClass for volumes on the nodes' own disks: local-path or none; for example local-path"
     default: ""
   loadBalancerAddresses:
-    description: Unused addresses, CIDRs or ranges in the nodes' network, which MetalLB gives to Services of type LoadBalancer; for example [172.30.0.200-172.30.0.220]
+    description: Addresses, CIDRs or ranges that MetalLB assigns to Services of type LoadBalancer; for example [172.30.0.200-172.30.0.220]
     default: ""
   manifests:
-    description: Manifests to apply in order, each with name and one of url, file and yaml
+    description: "Manifests to apply in order, each with a name and one source: url, file or yaml"
     default: ""
   charts:
     description: Helm charts to install in order, each with name and either url or file
     default: ""
   addonSecrets:
-    description: Secret values for charts and manifests, by the name of the entry; set it with pulumi config set --secret addonSecrets
+    description: Secret values for charts and manifests, by chart or manifest name; set it with pulumi config set --secret addonSecrets
     default: ""
   hardened:
     description: Enables encryption of Secrets, an audit log, the baseline Pod Security Standard and CIS benchmark settings; for example true
@@ -179,7 +179,7 @@ config:
     description: "Version of the key that encrypts Secrets in etcd: 0 disables encryption, and raising the number rotates the key; for example 1"
     default: ""
   kubeconfigs:
-    description: "Revocable kubeconfigs by name, each with role, and optionally namespaces and days; for example {shop: {role: edit, namespaces: [shop], days: 90}}"
+    description: "Additional kubeconfigs that you can revoke, by name; for example {shop: {role: edit, namespaces: [shop], days: 90}}"
     default: ""
   adminOutputs:
     description: Whether the stack outputs include the administrator's kubeconfig, the SSH keys and the credentials for snapshots; for example false
@@ -238,7 +238,7 @@ config:
     description: The accessKeyId and secretAccessKey that machines use to upload etcd snapshots to S3; set it with pulumi config set --secret etcdSnapshotsLogin
     default: ""
   etcdSnapshotsReadLogin:
-    description: The accessKeyId and secretAccessKey that this computer uses to read etcd snapshots from S3; set it with pulumi config set --secret etcdSnapshotsReadLogin
+    description: The accessKeyId and secretAccessKey for downloading etcd snapshots from S3; set it with pulumi config set --secret etcdSnapshotsReadLogin
     default: ""
   etcdSnapshotsKey:
     description: Encryption key for etcd snapshots in S3, as 64 hexadecimal digits; set it with pulumi config set --secret etcdSnapshotsKey
@@ -247,7 +247,7 @@ config:
     description: "The etcd snapshot to restore: a path on this computer or an s3:// URL; for example .state/dev/backups/etcd-20261121T130049Z-manual.db"
     default: ""
   mirror:
-    description: Base URL (https://, http:// or file://) of a mirror that replaces all download sites; for example https://mirror.example.com
+    description: Base URL (https://, http:// or file://) of a mirror to use instead of the upstream download sites; for example https://mirror.example.com
     default: ""
   localSubnet:
     description: CIDR of the Docker network for platform local, /16 to /24; for example 172.30.0.0/24
@@ -277,16 +277,16 @@ config:
     description: SSH private key for all machines in hosts; set it with pulumi config set --secret hostsKey
     default: ""
   hostsAgent:
-    description: Whether to log in to the machines in hosts with your SSH agent instead of hostsKey; for example true
+    description: Whether to authenticate with your SSH agent instead of hostsKey on platform hosts; for example true
     default: ""
   hostsBastion:
     description: "The machine to use as the SSH jump host: load-balancer or admin; for example load-balancer"
     default: ""
   awsZones:
-    description: Two or three availability zones in aws:region for the machines of platform aws; for example [eu-central-1a, eu-central-1b, eu-central-1c]
+    description: The availability zones to use on platform aws; for example [eu-central-1a, eu-central-1b, eu-central-1c]
     default: []
   awsVpc:
-    description: "The VPC on platform aws: set cidr and nat (zonal or single NAT gateways) to create one, or id, privateSubnets and publicSubnets to use an existing one; for example {cidr: 10.0.0.0/16, nat: single}"
+    description: "The VPC on platform aws; for example {cidr: 10.0.0.0/16, nat: single}"
     default:
       cidr: 10.0.0.0/16
       nat: zonal
@@ -315,7 +315,7 @@ config:
     description: "Image for new EC2 instances: debian-13, ubuntu-24.04 or an AMI id; for example debian-13"
     default: debian-13
   awsMachines:
-    description: "EC2 settings for each pool, for etcd and for bastion: type, disk in GiB and, for workers, spot; for example {worker: {type: m7g.xlarge, disk: 100, spot: true}}"
+    description: "EC2 settings, keyed by pool name, etcd or bastion; for example {worker: {type: m7g.xlarge, disk: 100, spot: true}}"
     default: {}
   awsAddons:
     description: "AWS addons to install: cloud-controller, ecr and ebs-csi; for example [cloud-controller, ecr, ebs-csi]"

@@ -78,8 +78,8 @@ export const helmDownloads: readonly string[] = Object.entries(helmChecksums).ma
 );
 
 /**
- * Lists charts or manifests for the shell scripts to download, under the names addon-0, addon-1 and so on. See
- * `downloadLines` for the format.
+ * Formats charts or manifests as download entries for the shell scripts (see `downloadLines` for the format). The
+ * entries are named addon-0, addon-1 and so on.
  */
 export function fileDownloads(files: readonly PinnedFile[]): string[] {
     return files.flatMap(({ path, sha256 }, index) =>

@@ -8,15 +8,15 @@ export interface KubernetesMinor {
     /** The end-of-life date from https://kubernetes.io/releases/. */
     readonly endOfLife: string;
     /**
-     * Image tag of the AWS cloud controller manager for this Kubernetes minor or the previous one. Some releases have
-     * no published image, so only tags that KubeOne also pins are used.
+     * Image tag of the AWS cloud controller manager, built for this Kubernetes minor version or the previous one. Some
+     * releases have no published image. To be sure that the image exists, choose a tag that the KubeOne project uses.
      */
     readonly awsCloudController: string;
     /** Image tag of stacked etcd. */
     readonly etcdImage: string;
     /** The CoreDNS image tag that kubeadm expects. */
     readonly corednsImage: string;
-    /** The pause image tag that kubeadm expects; also containerd's sandbox image. */
+    /** The pause image tag that kubeadm expects. containerd uses the same tag for its sandbox image. */
     readonly pauseImage: string;
     /** The etcd release whose binaries (etcd, etcdctl, etcdutl) are run outside containers. */
     readonly etcdRelease: string;
@@ -26,7 +26,7 @@ export interface KubernetesMinor {
 
 /**
  * The supported Kubernetes minor versions, oldest first. `offline/add-kubernetes.sh` appends new ones. Image tags are
- * kubeadm's defaults, except for etcd in 1.35 and 1.36, whose default is too old for an upgrade to 1.37.
+ * kubeadm's defaults, except that 1.35 and 1.36 use a newer etcd, which the upgrade to 1.37 requires.
  */
 export const kubernetesMinors: Readonly<Record<string, KubernetesMinor>> = {
     "1.35": {

@@ -4,5 +4,5 @@ export const loadBalancer = "load-balancer";
 export const secondLoadBalancer = "load-balancer-2";
 /** Name of the machine that runs kubectl when the cluster has no HAProxy machine. */
 export const admin = "admin";
-/** Name of the SSH jump host on platform `aws`, which also runs kubectl. */
+/** Name of the SSH jump host on AWS. This machine also runs kubectl. */
 export const bastion = "bastion";

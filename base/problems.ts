@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 
 /**
- * An error that lists several validation problems. `subject` names what was validated. Pulumi prints it without a stack
- * trace.
+ * An error that lists several validation problems. `subject` names what was validated. Pulumi prints this error without
+ * a stack trace.
  */
 export class ProblemsError extends pulumi.RunError {
     constructor(

@@ -8,7 +8,10 @@ export function resolveOutputs(value: unknown): Promise<unknown> {
     return (pulumi.output(value) as unknown as { promise(withUnknowns: true): Promise<unknown> }).promise(true);
 }
 
-/** Resolves all Pulumi outputs nested in a value. Throws if one is unknown, because its resource was skipped. */
+/**
+ * Resolves all Pulumi outputs nested in a value. Throws if an output is unknown, which happens when Pulumi skips the
+ * resource that produces it.
+ */
 export async function resolveKnown<T>(value: pulumi.Input<T>): Promise<pulumi.Unwrap<T>> {
     const resolved = await resolveOutputs(value);
     if (pulumi.containsUnknowns(resolved)) {

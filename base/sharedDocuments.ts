@@ -5,8 +5,8 @@
 export const documentType = "kubeadm:index:Document";
 
 /**
- * The YAML documents that several nodes share. Each is stored as the input of its own Pulumi component. `name` is the
- * name of the component, and `key` is the name of the input. Control planes use all of the documents.
+ * The YAML documents that several nodes share. Each document is stored as an input of a separate Pulumi component:
+ * `name` names the component, and `key` names the input. Every document applies to control planes.
  */
 export const sharedDocuments = [
     { key: "clusterConfiguration", name: "cluster-configuration", appliesToWorkers: false },
@@ -25,7 +25,7 @@ export function asLines(yaml: string): string {
     return `${yaml}---\n`;
 }
 
-/** The inverse of `asLines`. Other text is returned unchanged. */
+/** Removes the trailing "---" line that `asLines` appends, if it is present. */
 export function fromLines(text: string): string {
     return text.replace(/(?<=\n)---\n$/, "");
 }

@@ -4,7 +4,10 @@ import { defaultKubernetes, findMinor, type KubernetesMinor, kubernetesMinors } 
 /** Supported CPU architectures. */
 export type Architecture = "arm64" | "amd64";
 
-/** Versions that do not depend on the Kubernetes version. `offline/build-mirror.sh` builds the same versions. */
+/**
+ * The default Kubernetes version, and the versions of the software that is used with every Kubernetes version.
+ * `offline/build-mirror.sh` builds the same versions.
+ */
 export const software = {
     /** Default for new clusters when `kubernetesVersion` is not set. */
     kubernetes: defaultKubernetes,
@@ -26,7 +29,6 @@ export const flannelImages = [
 /** The image of the addon that enforces NetworkPolicies. flannel does not enforce them itself. */
 export const networkPoliciesImage = `registry.k8s.io/networking/kube-network-policies:v${software.networkPolicies}`;
 
-/** The addon behind `kubectl top` and HorizontalPodAutoscalers. */
 export const metricsServerImage = `registry.k8s.io/metrics-server/metrics-server:v${software.metricsServer}`;
 
 /** A release file to download. */

@@ -21,7 +21,6 @@ export function isDualStack({ podSubnet }: { readonly podSubnet: string }): bool
     return ipv6Part(podSubnet)?.includes(":") === true;
 }
 
-/** Parses an IPv4 CIDR. */
 export function parseSubnet(cidr: string): Subnet {
     const [, prefix] = IPv4.parseCIDR(cidr);
     return { first: toNumber(IPv4.networkAddressFromCIDR(cidr).toString()), prefix };

@@ -1,6 +1,6 @@
 import type { YAMLError } from "yaml";
 
-/** Common leftovers of pasting YAML from a web page or template, each with a clearer message than the parser's. */
+/** Common mistakes in YAML that was pasted from a web page or template, and the error message for each. */
 const causes = [
     [/^```/, "is a Markdown code fence; remove it"],
     [/^[^#"']*\u00a0/, "contains a no-break space; use an ordinary space"],

@@ -52,7 +52,7 @@ function addStackOptions(command: Command): void {
         .option("-C, --cwd <folder>", "run as if started in the given folder")
         .option(
             "-s, --stack <name>",
-            "stack name; defaults to PULUMI_STACK, then to dev (in your own Pulumi program, to the selected stack)",
+            "stack name; defaults to PULUMI_STACK if set, otherwise dev (your own Pulumi program uses its selected stack)",
         );
 }
 

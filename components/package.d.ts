@@ -47,8 +47,9 @@ export interface KubeadmClusterArgs {
      */
     workerPools?: pulumi.Input<Record<string, any>>;
     /**
-     * Machines to replace: a node, an etcd member, a load balancer, `admin` or `bastion`. Adding a name replaces
-     * that machine once. This works only after the cluster's first `pulumi up` has completed.
+     * Names of machines to replace: nodes, etcd members, load balancers, or the machine that runs kubectl (`admin`
+     * or `bastion`). A machine is replaced once, when you add its name. This works only after the cluster's first
+     * `pulumi up` has completed.
      */
     replace?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -57,8 +58,8 @@ export interface KubeadmClusterArgs {
      */
     deletionProtection?: pulumi.Input<boolean>;
     /**
-     * Names of the pools, nodes, keys or other items whose data you agree to lose. Each entry allows one deletion
-     * that would otherwise be refused.
+     * Confirms changes that would otherwise be refused because they lose data. Each entry allows one deletion and
+     * names what is lost, such as a pool, a node or a private key.
      */
     confirmDeletion?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -121,7 +122,8 @@ export interface KubeadmClusterArgs {
      */
     etcdExtraArgs?: pulumi.Input<Record<string, any>>;
     /**
-     * Files that control plane flags refer to, as a map of file name to content. The contents may be secrets.
+     * Files that control plane flags refer to, as a map of file name to content. You can set the contents as
+     * Pulumi secrets.
      */
     controlPlaneFiles?: pulumi.Input<Record<string, any>>;
     /**
@@ -141,8 +143,8 @@ export interface KubeadmClusterArgs {
      */
     kubeletExtraArgs?: pulumi.Input<Record<string, any>>;
     /**
-     * Set to `external` if you install a cloud controller manager to initialize the nodes, otherwise `none`. A
-     * node keeps the value that it joined with.
+     * Set to `external` if the nodes are initialized by a cloud controller manager that you install, otherwise
+     * `none`. A change applies only to nodes that join afterwards.
      */
     cloudProvider?: pulumi.Input<string>;
     /**
@@ -225,12 +227,12 @@ export interface KubeadmClusterArgs {
      */
     storage?: pulumi.Input<string>;
     /**
-     * Unused addresses, CIDRs or ranges in the nodes' network, which MetalLB gives to Services of type
-     * LoadBalancer.
+     * Addresses, CIDRs or ranges that MetalLB assigns to Services of type LoadBalancer. They must be unused and in
+     * the nodes' network.
      */
     loadBalancerAddresses?: pulumi.Input<pulumi.Input<string>[]>;
     /**
-     * Manifests to apply in order, each with `name` and one of `url`, `file` and `yaml`.
+     * Manifests to apply in order, each with a `name` and one source: `url`, `file` or `yaml`.
      */
     manifests?: pulumi.Input<pulumi.Input<Record<string, any>>[]>;
     /**
@@ -238,7 +240,7 @@ export interface KubeadmClusterArgs {
      */
     charts?: pulumi.Input<pulumi.Input<Record<string, any>>[]>;
     /**
-     * Secret values for `charts` and `manifests`, by the name of the entry.
+     * Secret values for `charts` and `manifests`, by chart or manifest name.
      */
     addonSecrets?: pulumi.Input<Record<string, any>>;
     /**
@@ -252,7 +254,8 @@ export interface KubeadmClusterArgs {
      */
     encryptionKeyVersion?: pulumi.Input<number>;
     /**
-     * Revocable kubeconfigs by name, each with `role`, and optionally `namespaces` and `days`.
+     * Additional kubeconfigs that you can revoke, by name. Each has a `role`, and optionally `namespaces` and a
+     * lifetime in `days`.
      */
     kubeconfigs?: pulumi.Input<Record<string, any>>;
     /**
@@ -333,8 +336,8 @@ export interface KubeadmClusterArgs {
      */
     etcdSnapshotsLogin?: pulumi.Input<Record<string, any>>;
     /**
-     * The `accessKeyId` and `secretAccessKey` that this computer uses to read etcd snapshots from S3. They are
-     * never sent to a machine.
+     * The `accessKeyId` and `secretAccessKey` for downloading etcd snapshots from S3. They are used only on the
+     * computer that runs Pulumi, and are never sent to the cluster's machines.
      */
     etcdSnapshotsReadLogin?: pulumi.Input<Record<string, any>>;
     /**
@@ -347,8 +350,8 @@ export interface KubeadmClusterArgs {
      */
     restoreFrom?: pulumi.Input<string>;
     /**
-     * Base URL (`https://`, `http://` or `file://`) of a mirror that replaces all download sites. On platform
-     * `local`, `npm start` also uses the mirror for its downloads.
+     * Base URL (`https://`, `http://` or `file://`) of a mirror to use instead of the upstream download sites. On
+     * platform `local`, the setup command `npm start` also downloads from this mirror.
      */
     mirror?: pulumi.Input<string>;
     /**
@@ -368,7 +371,7 @@ export interface KubeadmClusterArgs {
      */
     hostsKey?: pulumi.Input<string>;
     /**
-     * Whether to log in to the machines in `hosts` with your SSH agent instead of `hostsKey`.
+     * Whether to authenticate with your SSH agent instead of `hostsKey` on platform `hosts`.
      */
     hostsAgent?: pulumi.Input<boolean>;
     /**
@@ -386,7 +389,6 @@ interface NodeFacts {
     address: string;
     version: string;
 }
-/** A node of the cluster. */
 export type KubeadmNode = NodeFacts;
 /** A highly available Kubernetes cluster on existing machines, or on machines that the same program creates. */
 export declare class KubeadmCluster extends pulumi.ComponentResource {
@@ -400,7 +402,7 @@ export declare class KubeadmCluster extends pulumi.ComponentResource {
     readonly caCertificate: pulumi.Output<string>;
     readonly caCertHash: pulumi.Output<string>;
     readonly nodes: pulumi.Output<NodeFacts[]>;
-    /** The earliest certificate expiry date of each control plane. */
+    /** For each control plane node, the date on which the first of its certificates expires. */
     readonly certificatesEnd: pulumi.Output<Record<string, string>>;
     /** The key that decrypts etcd snapshots in S3; empty if uploads were never enabled. Secret. */
     readonly etcdSnapshotsKey: pulumi.Output<string>;
@@ -408,7 +410,8 @@ export declare class KubeadmCluster extends pulumi.ComponentResource {
     readonly apps: pulumi.Output<KubeadmApps>;
     constructor(name: string, args: KubeadmClusterArgs, opts?: pulumi.ComponentResourceOptions);
     /**
-     * The hosts, SSH key and endpoint as Pulumi outputs, since their values may be unknown until the machines exist.
+     * Returns the hosts, the SSH private key and the control plane endpoint. They are Pulumi outputs because their
+     * values may be unknown until the machines exist.
      */
 }
 /** An SSH key pair, such as a `PrivateKey` of the package `@pulumi/tls`. */
@@ -424,9 +427,9 @@ export interface MachineUserDataArgs {
     /** The key for SSH logins. Pass its private key as `hostsKey`. */
     loginKey: KeyPair;
     /**
-     * The version of the generated user data. Use 2 for new machines: with it, systemd-networkd does not delete pod
-     * routes, and sshd does not block the bastion's address after failed logins. Do not change the value for existing
-     * machines, because most clouds replace a machine whose user data changes. @default 1
+     * The version of the generated user data. Use 2 for new machines. In version 2, systemd-networkd does not delete
+     * pod routes, and sshd does not block the bastion's address after failed logins. Do not change the value for
+     * existing machines, because most clouds replace a machine whose user data changes. @default 1
      */
     revision?: 1 | 2;
 }

@@ -2,5 +2,5 @@
 /* The library's entry point. */
 require("../scripts/runInOnePiece")(module, "index.ts");
 
-// This line never runs. It declares the named exports for ES module imports, which Node finds by scanning the source.
+// This line never runs. Node.js scans the source for it to find the names that ES modules can import.
 0 && (module.exports = { KubeadmCluster, machineUserData });

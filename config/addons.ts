@@ -57,8 +57,8 @@ export function orderedEntries({ manifests = [], charts = [] }: AddonConfig): Ad
 }
 
 /**
- * The files to download for the optional addons, as formatted by `downloadLines`. They are downloaded on the machine
- * that runs kubectl.
+ * The files that the optional addons need, one line per file in the same format as `downloadLines`. The machine that
+ * runs kubectl downloads them.
  */
 export function addonDownloads(config: AddonConfig): string[] {
     const files = softwareOf(config).flatMap((each) => each.files);

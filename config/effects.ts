@@ -1,6 +1,6 @@
 /**
- * What `pulumi up` does to a machine. `text` is only displayed; the other fields decide what `npm run review` warns
- * about.
+ * What `pulumi up` does to a machine. `text` is the description that the user sees. The other fields determine which
+ * warnings `npm run review` prints.
  */
 export interface Impact {
     readonly text: string;
@@ -40,18 +40,18 @@ export interface SettingEffect {
     readonly restartsApiServer?: boolean;
     readonly controlPlane?: string;
     readonly worker?: string;
-    /** The effect on the instances of autoscaling pools, which are replaced instead of reconfigured. */
+    /** What happens to autoscaling pools when the setting changes. Their instances are replaced, not reconfigured. */
     readonly instances?: string;
 }
 
 /** The effect of a changed setting on an autoscaling pool: an instance refresh. */
-export const instanceRefreshText = "AWS replaces the instances, maxUnavailable at a time";
+export const instanceRefreshText = "AWS replaces the instances in batches of maxUnavailable";
 
 const kubelet = "the kubelet restarts, pods keep running";
 const kubeProxy = "kube-proxy restarts";
 const containerd = "containerd restarts, pods keep running";
 
-/** The effect of a changed setting, by the component that it configures. */
+/** For each component, what happens on the nodes when one of its settings changes. */
 export const restarts = {
     apiServer: { controlPlane: "kube-apiserver restarts", restartsApiServer: true },
     controllerManager: { controlPlane: "kube-controller-manager restarts" },

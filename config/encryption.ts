@@ -2,8 +2,8 @@ import type { ClusterConfig } from "./clusterConfig";
 import { withApiServerVolume } from "./staticPodFiles";
 
 /**
- * The folder of the Secrets encryption keys on a control plane. It is separate from the other Kubernetes files, so that
- * the keys survive the reset after an interrupted join.
+ * The folder on each control plane that holds the encryption keys for Secrets. It is separate from kubeadm's files, so
+ * that the keys survive when a node is reset to retry an interrupted `kubeadm join`.
  */
 const folder = "/etc/kubernetes/pulumi-kubeadm-encryption";
 
@@ -17,7 +17,7 @@ export const encryptionFlags: Readonly<Record<string, string>> = {
 };
 
 /**
- * Adds the API server flags and the volume that encrypting Secrets needs. Never overwrites a flag that the user set;
+ * Adds the API server flags and the volume for encrypting Secrets at rest. Never overwrites a flag that the user set;
  * validation reports such a conflict later.
  */
 export function withEncryption(config: ClusterConfig): ClusterConfig {

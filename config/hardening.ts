@@ -19,8 +19,8 @@ const auditFile = "hardened-audit-policy.yaml";
 const admissionFile = "hardened-admission.yaml";
 
 /**
- * The audit policy of `hardened`. It logs the metadata of every request except health checks and lease renewals.
- * Request bodies are logged only for RBAC changes, which contain no secrets.
+ * The audit policy that `hardened: true` enables. It logs the metadata of every request except health checks and lease
+ * renewals. Request bodies are logged only for RBAC changes, which contain no secrets.
  */
 const auditPolicy = {
     apiVersion: "audit.k8s.io/v1",

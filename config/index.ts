@@ -147,7 +147,8 @@ export function parseConfig(
     const platform = platforms[given.platform ?? defaults.platform];
     const config = withDefaults(stack, { ...platform.defaults, ...given });
     const plainTextProblems = plainTextKeys.map(
-        (key) => `${key}: is stored in plain text; encrypt it with npm run pulumi -- config set --secret ${key} < FILE`,
+        (key) =>
+            `${key}: is stored in plain text; encrypt it with npm run pulumi -- config set --secret ${key} < FILE, where FILE contains the value`,
     );
     const platformRules = unread.includes("platform") ? [] : [platform.rules];
     throwAll(subject, [

@@ -2,8 +2,8 @@ import type { SettingEffect } from "./effects";
 import type { Reader } from "./values/readers";
 
 /**
- * The definition of one config key. The doc comment of a key is its description: editors show it, docs/configuration.md
- * lists it, and Pulumi.yaml gets its first sentence.
+ * The definition of one config key. Each key's doc comment is user documentation: it is copied to
+ * docs/configuration.md, and its first sentence is copied to Pulumi.yaml.
  */
 export type Key = KeyBase & (Default | Computed | Absent);
 

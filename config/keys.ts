@@ -105,13 +105,14 @@ export const clusterKeys = {
         example: "{gpu: {count: 2, labels: {example.com/gpu: a100}}}",
     },
     /**
-     * Workers to remove from the cluster, by name. Leave their pool's count as it is; the other workers keep their
-     * names.
+     * Workers to remove from the cluster, by name. Do not also lower `workerNodes` or the pool's `count`. The remaining
+     * workers keep their names.
      */
     withoutNodes: { type: "list of nodes", read: textList, default: [], example: "[worker-2]" },
     /**
-     * Machines to replace: a node, an etcd member, a load balancer, `admin` or `bastion`. Adding a name replaces that
-     * machine once. This works only after the cluster's first `pulumi up` has completed.
+     * Names of machines to replace: nodes, etcd members, load balancers, or the machine that runs kubectl (`admin` or
+     * `bastion`). A machine is replaced once, when you add its name. This works only after the cluster's first
+     * `pulumi up` has completed.
      */
     replace: { type: "list of nodes", read: textList, default: [], example: "[control-plane-1]" },
     /**
@@ -120,8 +121,8 @@ export const clusterKeys = {
      */
     deletionProtection: { type: "boolean", read: trueOrFalse, default: false, example: "true" },
     /**
-     * Names of the pools, nodes, keys or other items whose data you agree to lose. Each entry allows one deletion that
-     * would otherwise be refused. See [protection](tasks/protection.md).
+     * Confirms changes that would otherwise be refused because they lose data. Each entry allows one deletion and names
+     * what is lost, such as a pool, a node or a private key. See [protection](tasks/protection.md).
      */
     confirmDeletion: { type: "list of text", read: textList, default: [], example: "[worker-2]" },
     /** How many nodes of the pool `worker` may be unavailable at a time; percentages are rounded up. */
@@ -194,7 +195,7 @@ export const clusterKeys = {
         read: (value) => textList(value).map(host),
         absent: "`[]`",
         example: "[etcd.example.com]",
-        setting: { controlPlane: "etcd's certificates are reissued, nothing restarts" },
+        setting: { controlPlane: "etcd's certificates are reissued without a restart" },
     },
     /** Extra flags for kube-apiserver. */
     apiServerExtraArgs: {
@@ -229,8 +230,8 @@ export const clusterKeys = {
         setting: restarts.etcd,
     },
     /**
-     * Files that control plane flags refer to, as a map of file name to content. The contents may be secrets. See
-     * [files](#flags-of-the-control-plane).
+     * Files that control plane flags refer to, as a map of file name to content. You can set the contents as Pulumi
+     * secrets. See [files](#flags-of-the-control-plane).
      */
     controlPlaneFiles: { type: "map of texts", read: textMap, default: {}, example: "{audit-policy.yaml: TEXT}" },
     /**
@@ -251,8 +252,8 @@ export const clusterKeys = {
     /** Extra flags for the kubelet on all nodes. See [kubelet flags](#kubelet-flags). */
     kubeletExtraArgs: { type: "map of flags", read: extraArgs, absent: "`{}`", example: "{v: 2}" },
     /**
-     * Set to `external` if you install a cloud controller manager to initialize the nodes, otherwise `none`. A node
-     * keeps the value that it joined with. See [cloud provider](#external-cloud-provider).
+     * Set to `external` if the nodes are initialized by a cloud controller manager that you install, otherwise `none`.
+     * A change applies only to nodes that join afterwards. See [cloud provider](#external-cloud-provider).
      */
     cloudProvider: { type: "text", read: oneOf(["external", "none"]), absent: "`none`", example: "external" },
     /** KubeProxyConfiguration fields for all nodes. */
@@ -357,8 +358,8 @@ export const clusterKeys = {
         setting: {},
     },
     /**
-     * Unused addresses, CIDRs or ranges in the nodes' network, which MetalLB gives to Services of type LoadBalancer. See
-     * [LoadBalancer Services](apps.md#loadbalancer-services).
+     * Addresses, CIDRs or ranges that MetalLB assigns to Services of type LoadBalancer. They must be unused and in the
+     * nodes' network. See [LoadBalancer Services](apps.md#loadbalancer-services).
      */
     loadBalancerAddresses: {
         type: "list of text",
@@ -366,11 +367,14 @@ export const clusterKeys = {
         absent: "`[]`",
         example: "[172.30.0.200-172.30.0.220]",
     },
-    /** Manifests to apply in order, each with `name` and one of `url`, `file` and `yaml`. See [charts and manifests](charts.md). */
+    /**
+     * Manifests to apply in order, each with a `name` and one source: `url`, `file` or `yaml`. See
+     * [charts and manifests](charts.md).
+     */
     manifests: { type: "list of maps", read: manifests, absent: "`[]`" },
     /** Helm charts to install in order, each with `name` and either `url` or `file`. See [charts and manifests](charts.md). */
     charts: { type: "list of maps", read: charts, absent: "`[]`" },
-    /** Secret values for `charts` and `manifests`, by the name of the entry. See [secrets](charts.md#secrets). */
+    /** Secret values for `charts` and `manifests`, by chart or manifest name. See [secrets](charts.md#secrets). */
     addonSecrets: { type: "map of maps", read: addonSecrets, absent: "`{}`", secret: true },
     /**
      * Enables encryption of Secrets, an audit log, the `baseline` Pod Security Standard and CIS benchmark settings. See
@@ -388,7 +392,10 @@ export const clusterKeys = {
         example: "1",
         setting: {},
     },
-    /** Revocable kubeconfigs by name, each with `role`, and optionally `namespaces` and `days`. See [access](tasks/access.md). */
+    /**
+     * Additional kubeconfigs that you can revoke, by name. Each has a `role`, and optionally `namespaces` and a
+     * lifetime in `days`. See [access](tasks/access.md).
+     */
     kubeconfigs: {
         type: "map of maps",
         read: kubeconfigs,
@@ -506,13 +513,13 @@ export const clusterKeys = {
     /** The `accessKeyId` and `secretAccessKey` that machines use to upload etcd snapshots to S3. */
     etcdSnapshotsLogin: { type: "map", read: s3Login, absent: "the machines' IAM role on AWS", secret: true },
     /**
-     * The `accessKeyId` and `secretAccessKey` that this computer uses to read etcd snapshots from S3. They are never
-     * sent to a machine.
+     * The `accessKeyId` and `secretAccessKey` for downloading etcd snapshots from S3. They are used only on the
+     * computer that runs Pulumi, and are never sent to the cluster's machines.
      */
     etcdSnapshotsReadLogin: {
         type: "map",
         read: s3Login,
-        absent: "`etcdSnapshotsLogin`, else your AWS credentials",
+        absent: "`etcdSnapshotsLogin` if set, otherwise your AWS credentials",
         secret: true,
     },
     /** Encryption key for etcd snapshots in S3, as 64 hexadecimal digits. */
@@ -528,8 +535,8 @@ export const clusterKeys = {
         example: ".state/dev/backups/etcd-20261121T130049Z-manual.db",
     },
     /**
-     * Base URL (`https://`, `http://` or `file://`) of a mirror that replaces all download sites. On platform `local`,
-     * `npm start` also uses the mirror for its downloads.
+     * Base URL (`https://`, `http://` or `file://`) of a mirror to use instead of the upstream download sites. On
+     * platform `local`, the setup command `npm start` also downloads from this mirror.
      */
     mirror: {
         type: "URL",
@@ -543,8 +550,8 @@ export const clusterKeys = {
 export const keys = { ...clusterKeys, ...localKeys, ...hostsKeys, ...awsKeys } as const;
 
 /**
- * The config keys that the `KubeadmCluster` component accepts as arguments. It needs no platform or node counts,
- * because it is given a list of existing machines.
+ * The config keys that the `KubeadmCluster` component accepts as arguments. `platform` and the node counts are
+ * excluded, because the component is given a list of existing machines.
  */
 export const argumentKeys = Object.keys({ ...clusterKeys, ...hostsKeys }).filter(
     (key) =>

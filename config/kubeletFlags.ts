@@ -2,7 +2,7 @@ import type { ClusterConfig } from "./clusterConfig";
 import { autoscalingPools, poolsOf } from "./pools";
 import type { ExtraArgs } from "./values/readers";
 
-/** The user's kubelet flags for each machine or autoscaling pool that has any, keyed by its name. */
+/** The user's kubelet flags, by machine name or autoscaling pool name. Names without any flags are omitted. */
 export type KubeletFlags = Readonly<Record<string, ExtraArgs>>;
 
 /** Merges the `kubeletExtraArgs` of the cluster, the pool and the node. The most specific value wins. */

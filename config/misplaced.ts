@@ -2,17 +2,18 @@ import { isMap, isPair, isScalar, LineCounter, parseAllDocuments, visit } from "
 import { stripProjectPrefix } from "./misread";
 import { isKey } from "./readKeys";
 
-/** A key at any depth of a stack file. */
+/** A YAML key in Pulumi.<stack>.yaml, at any nesting level. */
 interface Entry {
     readonly key: string;
     readonly line: number;
-    /** The keys above this one, outermost first. */
+    /** The keys that this key is nested in, outermost first. */
     readonly parents: readonly string[];
     readonly isInFirstDocument: boolean;
 }
 
 /**
- * Settings of the AWS provider that have the same names as pulumi-kubeadm keys. Their `aws:` prefix is not a mistake.
+ * Settings of the AWS provider that have the same names as pulumi-kubeadm keys. They must not be reported as having the
+ * wrong prefix.
  */
 const providerKeys = ["aws:httpProxy", "aws:noProxy"];
 

@@ -10,8 +10,9 @@ import { type ExtraArgs, isMap, type Json } from "./values/readers";
 type Fields = Readonly<Record<string, Json>>;
 
 /**
- * Normalizes component settings, so that equivalent configurations cause no restart. Drops null fields, drops settings
- * that pulumi-kubeadm enforces anyway, and converts types ("50" becomes 50).
+ * Normalizes the settings of Kubernetes, etcd and containerd, so that switching to an equivalent configuration does not
+ * restart them. Drops null fields and settings that pulumi-kubeadm enforces anyway, and converts types ("50" becomes
+ * 50).
  */
 export function normalizeSettings(config: ClusterConfig): ClusterConfig {
     const required = requiredFields(config);

@@ -1,10 +1,10 @@
 import type { ClusterConfig } from "./clusterConfig";
 
-/** The properties of a platform that config validation and change analysis depend on. */
+/** The properties of a platform that are needed to validate the config and to predict the effects of changing it. */
 export interface PlatformTraits {
     /**
-     * The names of the load balancers and of the machine that runs kubectl. Like nodes, they may be named in the
-     * `replace` list.
+     * The names of the load balancers and of the machine that runs kubectl. The config key `replace` accepts these
+     * names as well as node names.
      */
     readonly machinesInFront: (config: ClusterConfig) => readonly string[];
     /** The config key that sets machine sizes. */

@@ -30,7 +30,7 @@ export function readKeys(texts: Readonly<Record<string, string>>): {
     return { given: Object.fromEntries(given), problems, unread };
 }
 
-/** A value as Pulumi passes it to the program: a string, with lists and maps as JSON. */
+/** Converts a config value to the string that Pulumi would pass to the program. Lists and maps become JSON. */
 export function rawValue(value: unknown): string {
     if (typeof value === "string") {
         return value;

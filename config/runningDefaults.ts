@@ -9,8 +9,8 @@ export interface Running {
 }
 
 /**
- * Uses the running cluster's values for unset keys whose defaults differ between pulumi-kubeadm releases, so that a new
- * default never changes an existing cluster.
+ * The defaults of some config keys, such as `kubernetesVersion`, change between pulumi-kubeadm releases. If such a key
+ * is unset, fills in the running cluster's value, so that a new default never changes an existing cluster.
  */
 export function withRunningDefaults(
     texts: Readonly<Record<string, string>>,

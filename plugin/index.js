@@ -5,8 +5,8 @@ const { ComponentProvider } = require("@pulumi/pulumi/provider/experimental");
 require("../scripts/runInOnePiece")(module, "index.ts");
 
 /*
- * If the arguments are invalid, `accepted()` rejects and the component's outputs never resolve. Rejecting the outputs
- * would make the Pulumi SDK print a confusing serialization error.
+ * Reports invalid arguments only through the promise that `accepted()` returns. The component's outputs stay pending,
+ * because rejected outputs would make the Pulumi SDK print a confusing serialization error.
  */
 class KubeadmCluster extends module.exports.KubeadmCluster {
     accepted() {

@@ -17,7 +17,7 @@ export function levelsIn(text: string): Levels {
     const { config } = parse(text) as { readonly config?: Readonly<Record<string, unknown>> };
     const given = config?.[key];
     if (typeof given !== "object" || given === null || Array.isArray(given)) {
-        throw new Error(`${key} is not a map; for example {audit-log: advisory}, or {} for the default levels`);
+        throw new Error(`${key} is not a map; use the form {audit-log: advisory}, or {} for the default levels`);
     }
     const problems = Object.entries(given).flatMap(([name, value]: [string, unknown]) => problemsOf(name, value));
     if (problems.length > 0) {

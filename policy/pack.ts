@@ -31,8 +31,9 @@ function policyOf(rule: Rule): ResourceValidationPolicy {
 }
 
 /**
- * Applies an API server policy to the outputs of each KubeadmCluster that has not been checked yet. A new cluster's
- * ClusterConfiguration is unknown until its machines exist, and a violation must stop `pulumi up` before then.
+ * Checks the API server settings in a KubeadmCluster's outputs if its ClusterConfiguration could not be checked. This
+ * happens for a new cluster, whose ClusterConfiguration is unknown until the machines exist. Checking the outputs lets
+ * a violation stop `pulumi up` before any machine is created.
  */
 function checkRemainingClusters({ problems }: Rule): StackValidation {
     return (stack, reportViolation) => {

@@ -20,7 +20,7 @@ export interface Rule {
 /** A rule's parameters, other than its enforcement level. */
 export interface Settings {
     readonly now: Date;
-    /** How many days before a version's end of life to start reporting it. */
+    /** Start warning this many days before the cluster's Kubernetes version reaches end of life. */
     readonly days: number;
 }
 

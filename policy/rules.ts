@@ -63,7 +63,7 @@ export const rules: readonly Rule[] = [
         problems: (resource) =>
             lacksFlag(resource, "encryption-provider-config")
                 ? [
-                      "Secrets are stored unencrypted in etcd; set encryptionKeyVersion to 1, or put an EncryptionConfiguration into controlPlaneFiles, " +
+                      "Secrets are stored unencrypted in etcd; set encryptionKeyVersion to 1. Alternatively, put an EncryptionConfiguration into controlPlaneFiles, " +
                           "and set encryption-provider-config in apiServerExtraArgs to its path",
                   ]
                 : [],
@@ -77,7 +77,7 @@ export const rules: readonly Rule[] = [
             lacksFlag(resource, "audit-policy-file") ||
             lacksFlag(resource, "audit-log-path", "audit-webhook-config-file")
                 ? [
-                      "there is no audit log; set hardened to true, or put an audit policy into controlPlaneFiles, and set audit-policy-file and " +
+                      "there is no audit log; set hardened: true. Alternatively, put an audit policy into controlPlaneFiles, and set audit-policy-file and " +
                           "audit-log-path in apiServerExtraArgs",
                   ]
                 : [],
@@ -115,7 +115,7 @@ export const rules: readonly Rule[] = [
     },
     {
         name: "image-versions",
-        description: "Each image has a version, so that all nodes run the same image and a restart changes nothing.",
+        description: "Images are pinned to a version, so that all nodes run the same image, even after a pod restarts.",
         enforcementLevel: "mandatory",
         problems: (resource) =>
             resource.type === "kubeadm:index:Addon" || resource.type === documentType
@@ -135,7 +135,7 @@ function hostKeyProblem(connection: unknown, where: string): string[] {
     if (!isObject(connection)) {
         return [];
     }
-    // Treat an unknown host key as set: a key generated during `pulumi up` has no value in the preview.
+    // Accept a hostKey that has no value yet in a preview, because it may be generated during `pulumi up`.
     return "hostKey" in connection && known(connection, "hostKey") !== ""
         ? []
         : [`${where} accepts any SSH host key; set its hostKey`];

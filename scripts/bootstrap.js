@@ -30,7 +30,7 @@ function checkNode() {
     var ranges = readJson("package.json").engines.node.split(" || ");
     if (!ranges.some(fits)) {
         var needed = ranges.map(describeRange).join(", or ");
-        console.error("this is Node " + process.versions.node + "; this project needs Node " + needed);
+        console.error("you are running Node " + process.versions.node + "; this project needs Node " + needed);
         process.exit(1);
     }
 }

@@ -19,7 +19,7 @@ const sources = [
  */
 export function schema(): Record<string, { description: string; default: unknown }> {
     return mapKeys((name, key, description) => {
-        // The first sentence, without Markdown.
+        // Take the first sentence of the key's description, and strip its Markdown.
         const [summary = ""] = description.replace(/`|\[([^\]]*)\]\([^)]*\)/g, "$1").split(/\.(?: |$)/);
         const example =
             key.example ?? ("default" in key && inline(key.default) !== "{}" ? inline(key.default) : undefined);
@@ -32,7 +32,7 @@ export function schema(): Record<string, { description: string; default: unknown
     });
 }
 
-/** The list of keys in docs/configuration.md. */
+/** Generates the Markdown list of config keys for docs/configuration.md. */
 export function list(): string {
     const entries = mapKeys((name, key, description) => {
         const type = `${key.secret === true ? "secret " : ""}${key.type}`;

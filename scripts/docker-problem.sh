@@ -11,7 +11,7 @@ docker_problem() {
   if ! command -v docker >/dev/null; then
     installation_problem
   elif [[ $(docker --version 2>/dev/null) == *podman* ]]; then
-    echo "the docker command is Podman; platform local requires $engine"
+    echo "the docker command is Podman; a local cluster requires $engine"
   elif info=$(docker info --format '{{.OperatingSystem}} {{.SecurityOptions}}' 2>&1); then
     daemon_problem "$info"
   elif [[ $info == *"permission denied"* ]]; then
@@ -37,11 +37,11 @@ installation_problem() {
 # daemon_problem INFO: prints why the running Docker daemon cannot host a local cluster, or nothing if it can.
 daemon_problem() {
   if [[ $(docker_endpoint) == ssh://* ]]; then
-    echo "the Docker daemon runs on another computer, $unreachable; platform local requires $engine"
+    echo "the Docker daemon runs on another computer, $unreachable; a local cluster requires $engine"
   elif [[ $(docker version --format '{{range .Server.Components}}{{.Name}} {{end}}' 2>/dev/null) == *Podman* ]]; then
-    echo "the daemon behind the docker command is Podman; platform local requires $engine"
+    echo "the daemon behind the docker command is Podman; a local cluster requires $engine"
   elif [[ $1 == *name=rootless* ]]; then
-    echo "this Docker is rootless, so nodes cannot set kernel parameters; platform local requires $engine"
+    echo "this Docker is rootless, so nodes cannot set kernel parameters; a local cluster requires $engine"
   elif [[ $(readlink --canonicalize "$(command -v docker)") == */snap* && $CACHE != "$HOME"/[!.]* ]]; then
     echo "this Docker is Ubuntu's snap, which cannot access $CACHE; set PULUMI_KUBEADM_CACHE to a non-hidden folder in your home folder, or install docker.io with apt-get instead"
   fi
@@ -50,7 +50,7 @@ daemon_problem() {
 # Prints an error if this computer cannot reach container IPs directly, as with Docker Desktop.
 route_problem() {
   if [[ $(docker info --format '{{.OperatingSystem}}' 2>/dev/null) == *"Docker Desktop"* ]]; then
-    echo "this is Docker Desktop, $unreachable; add pulumi-kubeadm:localSshPort: 16022 to the stack file (docs/local.md)"
+    echo "this is Docker Desktop, $unreachable; add the line 'pulumi-kubeadm:localSshPort: 16022' to the stack file (docs/local.md)"
   fi
 }
 

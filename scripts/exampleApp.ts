@@ -71,8 +71,8 @@ async function run(action: "up" | "destroy", stack: Stack, settings: string, sou
 }
 
 /**
- * Handles a missing `kubeconfigs.app`: warns that the app gets the admin kubeconfig instead. Throws if the stack does
- * not export the admin kubeconfig, or if the app was deployed with a `kubeconfigs.app` that has since been removed.
+ * Warns that the example app will use the admin kubeconfig, because the config key `kubeconfigs` has no entry `app`.
+ * Throws instead if the cluster's stack exports no admin kubeconfig, or if the app is already deployed with that entry.
  */
 function reportMissingEntry(cluster: Stack, { kubeconfig }: Outputs): void {
     const remedy = `set kubeconfigs: {app: {role: edit, namespaces: [default]}} in Pulumi.${cluster.name}.yaml, and run npm start`;
@@ -102,8 +102,8 @@ async function install(): Promise<void> {
 }
 
 /**
- * Creates a Pulumi stack if it is missing, and returns the path of its config file. The file is tied to the Pulumi
- * passphrase of the cluster's stack, so it is kept in that stack's state folder, and `npm stop` deletes both together.
+ * Creates a Pulumi stack if it is missing, and returns the path of its config file. The file works only with the
+ * cluster's Pulumi passphrase. It is therefore kept in the cluster's state folder, which `npm stop` deletes.
  */
 async function selectStack(app: Stack, settings: string): Promise<string> {
     const [created, file] = [join(app.project, `Pulumi.${app.name}.yaml`), join(app.folder, settings)];

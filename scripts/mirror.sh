@@ -42,7 +42,7 @@ checksum_in_mirror() {
 # that the marker survives when the image is copied to another mirror.
 OFFLINE_MARK=offline-build
 
-# is_offline_build PATH: whether this file of the mirror is an addon's image that was built offline.
+# is_offline_build PATH: whether PATH, relative to the mirror, is an addon image that was built offline.
 is_offline_build() {
   [[ $1 == images/* ]] && tar --list --file "$MIRROR/$1" "$OFFLINE_MARK" >/dev/null 2>&1
 }

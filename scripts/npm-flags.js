@@ -142,8 +142,8 @@ function inferredArguments(environOfNpm, env) {
         ...environOfNpm.split("\0").filter((line) => /^npm_config_/i.test(line)),
         ...files.flatMap((file) => read(file).split("\n")),
     ].map((line) => /^\s*([\w.-]*)(?:\s*=\s*(\S*))?/.exec(line));
-    // Whether a setting came from the environment or an .npmrc, not from a flag. If those sources set it to false but
-    // npm passed true to this script, a flag must have overridden them.
+    // Whether an npm setting came from the environment or an .npmrc, rather than from a flag. A setting that is false
+    // there but true in `env` counts as a flag, since only a flag can have changed it.
     const isAmbient = (key) =>
         ambient.some(
             ([, name, value]) =>

@@ -2,7 +2,7 @@
 # Functions that report progress. If the pulumi-kubeadm CLI started the script, each task writes to its own file in the
 # folder $PROGRESS, and cli/setup/progress.ts shows the total. Otherwise progress is printed to stderr.
 
-# When each task last printed a progress message, as a value of $SECONDS.
+# Maps each task to the time ($SECONDS) of its last progress message.
 declare -gA printed_at=()
 
 # progress TASK PERCENT [ACTIVITY]: reports a task's progress. If that cannot be measured, pass "by-time" as PERCENT.

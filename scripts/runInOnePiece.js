@@ -4,7 +4,7 @@ const { readFileSync } = require("node:fs");
 const { join, relative } = require("node:path");
 
 const root = join(__dirname, "..");
-// Prebuilt bundles are listed only in a release tarball. A git clone lists none, so it always runs its current source.
+// Only a release's package.json lists prebuilt bundles. In a git clone, the current source is bundled on every run.
 const { bundles = {} } = require("../package.json");
 
 /**

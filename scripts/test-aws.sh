@@ -78,8 +78,8 @@ claim_account() {
   echo "$account $AWS_REGION" >"$RUN/unfinished"
 }
 
-# Destroys what the last run left behind. It must use that run's account and region: a search elsewhere would find
-# nothing, and wrongly report success.
+# Destroys what the last run left behind, using that run's AWS account and region. In any other account or region, the
+# cleanup would find nothing and wrongly report success.
 clean_up() {
   local account
   read -r account AWS_REGION <"$RUN/unfinished"

@@ -2,7 +2,7 @@
 # Prepares this computer as `npm start` does, then runs the named day-two scenarios (files in
 # test/e2e/scenarios/dayTwo). The default, `lifeCycle`, fits into a CI run on a slow machine. --all runs every scenario
 # that has not passed with the current source files; see docs/releasing.md.
-#   E2E_KILLS   when the tests kill Pulumi. There are ten kill points, each tested in a separate `pulumi up`.
+#   E2E_KILLS   selects the points at which the tests kill `pulumi up`. There are ten, each tested in a separate run.
 #               E2E_KILLS=2 (the default) tests the first two, and E2E_KILLS=4-10 tests points 4 to 10.
 #               The upgrade test uses all ten points during a single upgrade.
 #               In the scenario `deadMachine`, E2E_KILLS is the number of times each machine is killed (default 1).

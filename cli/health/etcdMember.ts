@@ -45,7 +45,7 @@ export function etcdMember(answers: EtcdAnswers): EtcdMember {
 function readAnswers(answers: EtcdAnswers): EtcdMember {
     const status = fieldsOf(answers["status"]);
     const header = new Map<string, unknown>(Object.entries(status.get("header") ?? {}));
-    // etcd also lists its alarms as errors.
+    // etcd repeats its alarms in the `errors` list. Ignore NOSPACE here, since it is reported as an alarm.
     const errors = listOf(status, "errors")
         .map(String)
         .filter((error) => !error.includes("NOSPACE"));

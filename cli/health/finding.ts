@@ -1,7 +1,7 @@
 import type { Role } from "../../components/machine/machine";
 import type { Fix } from "./fix";
 
-/** Most severe first. */
+/** Most severe first: "wrong" is a problem, "unknown" is a check that could not run, and "note" is informational. */
 export const severities = ["wrong", "unknown", "note"] as const;
 export const sections = [
     "cluster",
@@ -39,7 +39,7 @@ export interface Finding {
 /** The health of a cluster or machine, determined by its most severe finding. */
 export type Health = "healthy" | "wrong" | "unknown";
 
-/** The overall health: that of the most severe finding. Notes do not count. */
+/** Derives the overall health from the most severe finding. Findings with severity "note" are ignored. */
 export function healthOf(findings: readonly Finding[]): Health {
     const has = (severity: Severity): boolean => findings.some((finding) => finding.severity === severity);
     return has("wrong") ? "wrong" : has("unknown") ? "unknown" : "healthy";

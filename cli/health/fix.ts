@@ -12,9 +12,9 @@ export type Fix =
     | { readonly kind: "node"; readonly machine: string }
     /** Deletes an addon's pod, so that its controller creates a new one. */
     | { readonly kind: "pod"; readonly namespace: string; readonly name: string }
-    /** Prepares an edited or deleted Kubernetes object so that reapplying its manifest restores it. */
+    /** Takes back ownership of a Kubernetes object's edited fields, so that reapplying its manifest resets them. */
     | { readonly kind: "object"; readonly path: string }
-    /** Reruns a setup script. `name` is the script's Pulumi resource name, unprefixed, such as `worker-1-prepare`. */
+    /** Reruns a setup script. `name` is its Pulumi resource name without the cluster prefix: `worker-1-prepare`. */
     | { readonly kind: "step"; readonly name: string };
 
 /** The advice and fixes for a finding that the `repair` command can resolve. `more` is appended to the advice. */

@@ -27,7 +27,7 @@ main() {
   line end
 }
 
-# line FIELD...: prints one line. A dash stands for an empty field.
+# line FIELD...: prints the arguments as one tab-separated line of the report. An empty field is printed as "-".
 line() {
   local field text=""
   for field in "$@"; do
@@ -93,8 +93,8 @@ report_components() {
     }' <(echo "$tasks") <(echo "$containers"))
 }
 
-# By default, kubeadm's API server certificate is not valid for 127.0.0.1, so curl exits with 60. In that case, retry
-# with the host name "kubernetes".
+# By default, kubeadm's API server certificate is not valid for 127.0.0.1. If curl rejects the certificate (exit code
+# 60), retry with the host name "kubernetes".
 is_component_ready() {
   is_healthy "$1" && return
   [[ $? == 60 && $1 == kube-apiserver ]] &&
@@ -203,7 +203,7 @@ dns_answers() {
   done
   name=$(printf '\\x00\\x%02x' "$length")'\x12\x34\x01\x00\x00\x01\x00\x00\x00\x00\x00\x00'$name'\x00\x00\x01\x00\x01'
   for _ in 1 2 3; do
-    # The last hex digit is the response code; 0 is NOERROR.
+    # The last hex digit that od prints is the DNS response code; 0 is NOERROR.
     answer=$(timeout 2 bash -c "exec 3<>/dev/tcp/$address/53 && printf '$name' >&3 && od -An -tx1 -N6 <&3" 2>/dev/null) || continue
     [[ $answer != *0 ]] || return 0
   done
@@ -274,8 +274,8 @@ report_files() {
   done
 }
 
-# Prints the paths in FILES that are missing and the value of each kernel parameter in SYSCTLS. Also reports if swap is
-# on and the kubelet does not allow it.
+# Prints each missing path in FILES, and the value of each kernel parameter in SYSCTLS. Also reports swap that is
+# enabled although the kubelet does not allow it.
 report_installation() {
   local name
   for name in "${FILES[@]}"; do

@@ -27,11 +27,11 @@ export interface NodeObject {
 export interface Registration {
     readonly labels: Readonly<Record<string, string>>;
     readonly taints: readonly { readonly key: string; readonly value?: string; readonly effect: string }[];
-    /** Whether the Node is annotated with the identity of its machine. */
+    /** Whether the Node has the annotation pulumi-kubeadm/machine, which links it to its machine. */
     readonly hasIdentity: boolean;
     /**
-     * Present if an annotation exempts the Node from label and taint checks, for example because a controller removes
-     * one of its taints.
+     * Present if an annotation turns off the label and taint checks for this Node. That is useful when a controller
+     * removes a configured taint on purpose.
      */
     readonly isIgnored?: true;
     readonly podSubnet: string | undefined;

@@ -36,8 +36,8 @@ export interface Edit {
 }
 
 /**
- * Marks an object whose edited fields `repair` has taken ownership of but not yet reset. Such edits no longer show in
- * managedFields.
+ * Marks an object whose repair is unfinished. `npm run repair` first takes ownership of the edited fields and then
+ * resets them. Between those two steps, the edits cannot be detected from managedFields.
  */
 export const repairingAnnotation = "pulumi-kubeadm/repairing";
 

@@ -17,8 +17,8 @@ export interface Observation {
     readonly machines: ReadonlyMap<string, Result<MachineReport>>;
     readonly api: Result<ApiAnswer>;
     /**
-     * The live state of the Kubernetes objects that the stack manages, by API path. `objects` and `risks` are both
-     * absent if the API server is unreachable or `Described.inventory` is undefined.
+     * The live state of the Kubernetes objects that the stack manages, by API path. This field and `risks` are absent
+     * if the API server is unreachable, or if there is no list of managed objects (`Described.inventory`).
      */
     readonly objects?: Result<ReadonlyMap<string, LiveObject>>;
     readonly risks?: Result<readonly Risk[]>;

@@ -5,10 +5,10 @@ export const observedNote: Finding = {
     section: "cluster",
     subject: "cluster",
     what: "is not managed (adoption: observe): updates do not change its nodes, and drift is not checked",
-    repair: "to change that, set adoption to manage, then run npm run review and npm start (docs/tasks/adopt.md)",
+    repair: "to manage the cluster, set `adoption: manage`, then run npm run review and npm start (docs/tasks/adopt.md)",
 };
 
-/** Matches advice that does not work with `adoption: observe`, or that would reset or remove a node. */
+/** Matches repair advice that would change a node, and so must not be given with `adoption: observe`. */
 const changesNodes = /npm (start|run repair|run reboot)|\breplac|member remove|delete node/;
 
 /**
@@ -19,6 +19,6 @@ export function withManualAdvice({ severity, section, subject, what, repair }: F
     const clauses = repair.split("; ");
     const end = clauses.findIndex((clause) => changesNodes.test(clause));
     const advice =
-        end === -1 ? clauses : [...clauses.slice(0, end), "fix this by hand, since adoption is set to observe"];
+        end === -1 ? clauses : [...clauses.slice(0, end), "fix this by hand, since `adoption: observe` is set"];
     return { severity, section, subject, what, repair: advice.join("; ") };
 }

@@ -14,7 +14,6 @@ export interface Service {
 /** A running control plane container. */
 export interface Component {
     readonly name: string;
-    /** The image tag. */
     readonly tag: string;
     /** Whether the component's health endpoint reports success. */
     readonly isReady: boolean;
@@ -35,13 +34,14 @@ export interface Backend {
     readonly check: string;
 }
 
-/** Whether HAProxy routes requests to a server. "UP 1/2" has failed a check but still gets requests. */
+/** Whether HAProxy routes requests to a server. A server in state "UP 1/2" failed a check but still gets requests. */
 export function isUp({ state }: Pick<Backend, "state">): boolean {
     return /^UP\b/.test(state);
 }
 
 /**
- * An etcd member's JSON responses, keyed by request: status, members, alarms, read. The key `error` holds a failure.
+ * An etcd member's JSON responses, under the keys `status`, `members`, `alarms` and `read`. If a request failed, the
+ * key `error` holds the error message.
  */
 export type EtcdAnswers = Readonly<Record<string, string>>;
 
@@ -115,7 +115,8 @@ export interface MachineReport extends SystemReport {
     /** Undefined on a machine that is not a node. */
     readonly network: Network | undefined;
     /**
-     * Whether a shutdown waits for the kubelet; absent without a shutdownGracePeriod, or if logind does not respond.
+     * Whether the kubelet holds the logind lock that delays a shutdown. Absent if shutdownGracePeriod is unset or
+     * logind does not respond.
      */
     readonly delaysShutdown?: boolean;
     /** Present if installed OS updates require a reboot. */

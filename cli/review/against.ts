@@ -55,7 +55,8 @@ function linesOf({ refused, happens, documents }: Review): string[] {
 /** Lists the machines whose Pulumi operations match the saved review but whose inputs, such as a secret, differ. */
 function changedChecksums(reviewed: Review, now: Review): string[] {
     const steps = Object.entries(now.checksums).filter(([name, sum]) => (reviewed.checksums[name] ?? sum) !== sum);
-    // These bookkeeping resources change whenever any other resource does, so name them only if nothing else differs.
+    // The *-state-record and *-state-revision resources change whenever any other resource does, so list them only if
+    // nothing else differs.
     const others = steps.filter(([name]) => !/-state-(record|revision)$/.test(name));
     const machines = new Set(
         (others.length > 0 ? others : steps).map(([name]) => name.replace(/(?<=-\d+)-[a-z]+$/, "")),

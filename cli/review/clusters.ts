@@ -29,7 +29,7 @@ export interface SplitPreview {
 
 /** Assigns each step and diagnostic to its cluster. */
 export function splitByCluster({ steps, diagnostics, plan }: Preview): SplitPreview {
-    // The preview omits unchanged resources, so their parents are read from the output of --save-plan.
+    // The preview omits unchanged resources, so also read each resource's parent from the output of --save-plan.
     const parents = new Map([
         ...steps.map((step) => [step.urn, parentOf(step)] as const),
         ...Object.entries(plan?.resourcePlans ?? {}).flatMap(([urn, { goal }]) =>
@@ -97,8 +97,8 @@ function findComponent(
             return nameOf(each);
         }
     }
-    // A parent link is missing, for example because an alias changed a URN. Fall back to the component with the longest
-    // name that is a prefix of the resource's name.
+    // The chain of parents is broken, for example because an alias changed a URN. Match by the longest name prefix
+    // instead: `prod-eu-worker-1` belongs to the cluster `prod-eu`, not to `prod`.
     const matching = names.filter((name) => nameOf(urn).startsWith(`${name}-`));
     return matching.sort((one, other) => other.length - one.length)[0];
 }

@@ -30,7 +30,7 @@ interface PoolInputs extends WorkerSettings {
     readonly nodes?: Readonly<Record<string, WorkerSettings>>;
 }
 
-/** Reads the old and new configuration of each existing machine and addon from the changed components' inputs. */
+/** Returns the old and new configuration of each existing machine and addon, read from the inputs in the preview. */
 export function descriptions(cluster: ClusterSteps): Description[] {
     const components = cluster.steps.filter(({ urn }) => typeOf(urn).startsWith("kubeadm:index:"));
     const ofType = (type: string) =>
@@ -46,8 +46,7 @@ export function descriptions(cluster: ClusterSteps): Description[] {
 
 /**
  * A node's configuration before and after the update. Older pulumi-kubeadm releases stored the whole configuration in
- * one Pulumi component per node. When such a stack is migrated to shared components, the old values are read from the
- * per-node component.
+ * one Pulumi component per node. If the stack still has such a component, the old values are read from it.
  */
 function describeNode(
     name: string,
@@ -71,8 +70,8 @@ function fromPool(name: string, pool: Step | undefined, formerInputs: Inputs): O
     if (pool?.op === "update") {
         return { before: workerInputs(name, before), after: workerInputs(name, after) };
     }
-    // Older releases stored a JoinConfiguration per worker, including its address and flags. That cannot be compared
-    // with the pool's JoinConfiguration, so show it as unchanged.
+    // Older pulumi-kubeadm releases stored one JoinConfiguration per worker, with the worker's address and flags. A
+    // diff against the pool's shared JoinConfiguration would be misleading, so report no change.
     const { nodeConfiguration } = formerInputs;
     return pool?.op === "create" && nodeConfiguration !== undefined
         ? { before: formerInputs, after: { ...workerInputs(name, after), nodeConfiguration } }

@@ -19,7 +19,7 @@ export interface DocumentChange {
 /** Number of context lines around a change. */
 const context = 2;
 
-/** Pulumi component inputs that are left out of the configuration diffs. */
+/** The review shows no diff for these Pulumi resource inputs. */
 const notDocuments = ["address", "role", "maxUnavailable"];
 
 /**

@@ -15,7 +15,7 @@ import { inUpdateOrder } from "./updateOrder";
 export interface Happening {
     /** The name of the KubeadmCluster; present only in a stack that has several. */
     readonly cluster?: string;
-    /** Present if `nodes` lists the user's own resources, which are not part of a cluster. */
+    /** True if the change affects user-defined resources outside any cluster. `nodes` then holds their names. */
     readonly outsideClusters?: true;
     readonly nodes: readonly string[];
     readonly what: string;
@@ -123,8 +123,8 @@ function group(steps: readonly Step[], op: string, what: string): Happening[] {
 }
 
 /**
- * Lists the scripts that run again on machines for which the preview announces no configuration change. This happens,
- * for example, after pulumi-kubeadm itself is upgraded.
+ * Lists the scripts that run again on machines that have no other change in the review (`announced`). This happens, for
+ * example, after pulumi-kubeadm itself is upgraded.
  */
 function repeatedSteps(cluster: ClusterSteps, announced: readonly Happening[]): Happening[] {
     const known = new Set(announced.flatMap(({ nodes }) => nodes));
@@ -152,7 +152,7 @@ function adoptedAddons(steps: readonly Step[]): Happening[] {
         .filter(({ urn, op }) => typeOf(urn) === "kubeadm:index:Addon" && op === "create" && !isOptionalAddon(urn))
         .filter(({ newState }) => (newState?.inputs?.["manifest"] ?? "") !== "")
         .map(({ urn }) =>
-            happening([wholeCluster], `${nameOf(urn)} is managed from now on, and is installed or updated if needed`),
+            happening([wholeCluster], `${nameOf(urn)} is adopted by this stack, and installed or updated if needed`),
         );
 }
 
@@ -168,7 +168,7 @@ function uploadChanges(steps: readonly Step[]): Happening[] {
     ];
 }
 
-/** The label shown instead of node names for cluster-wide changes, such as those of addons. */
+/** Shown instead of node names when a change affects the whole cluster, such as an addon upgrade. */
 export const wholeCluster = "the cluster";
 
 /** The effect on workloads when an addon is installed or removed. */

@@ -55,7 +55,7 @@ function errorBlocks(lines: readonly string[]): string[] {
 /** Joins the Markdown sections that fit in `limit` characters, and adds a line saying how many were omitted. */
 function joinWithinLimit(parts: readonly string[], limit: number): string {
     const left = (count: number): string =>
-        `${count === 1 ? "1 part is" : `${count} parts are`} too long for a comment; run \`npm run review\`.`;
+        `${count === 1 ? "1 part is" : `${count} parts are`} too long to show here; for the full review, run \`npm run review\`.`;
     const shown: string[] = [];
     let room = limit - left(parts.length).length - 2;
     for (const part of parts) {

@@ -7,7 +7,7 @@ const removalNotices: Readonly<Record<string, string>> = {
     traefik: "Ingresses and Gateways are kept, but no longer served",
     metallb: "the addresses of LoadBalancer Services stop answering",
     "local-path": "existing volumes keep working, new claims stay pending",
-    "gateway-api": "its CRDs, Gateways and routes are kept, but Traefik no longer serves them",
+    "gateway-api": "the CRDs, Gateways and routes are kept, but Traefik no longer serves the routes",
 };
 
 export function isOptionalAddon(urn: string): boolean {

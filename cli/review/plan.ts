@@ -3,9 +3,9 @@ import * as pulumi from "@pulumi/pulumi";
 import { nameOf, type Plan } from "./preview";
 
 /**
- * Hashes each resource's planned change, by resource name, to detect changed scripts and secrets that the preview does
- * not show. A cluster's secrets cannot be brute-forced from a hash, because the hashed data also includes private keys.
- * That is not true of user-defined resources (`otherUrns`), so their secrets are left out.
+ * Returns a hash of each resource's planned change, keyed by resource name. The hashes reveal changes to scripts and
+ * secrets that the preview does not show. A cluster's secrets are hashed together with private keys, so they cannot be
+ * brute-forced. The secrets of user-defined resources (`otherUrns`) lack that protection, so they are not hashed.
  */
 export function checksums(
     { resourcePlans = {} }: Plan,
@@ -25,8 +25,8 @@ export function checksums(
 }
 
 /**
- * Prepares the inputs of a user-defined resource for comparison. Masks secrets, and strips Pulumi's random name
- * suffixes, which differ in each preview.
+ * Normalizes the inputs of a user-defined resource so that two previews can be compared. Masks secrets, and strips
+ * Pulumi's random name suffixes, which differ in each preview.
  */
 function comparableInputs(inputs: unknown, names: ReadonlySet<string>): unknown {
     const withoutSuffix = (word: string): string =>
@@ -41,7 +41,7 @@ function comparableInputs(inputs: unknown, names: ReadonlySet<string>): unknown 
     });
 }
 
-/** JSON that is the same in every preview: keys are sorted, and resource ids in `triggers` lose their random suffix. */
+/** Serializes `value` deterministically: sorts the keys, and strips random suffixes from resource ids in `triggers`. */
 function stableJson(value: unknown, names: ReadonlySet<string>): string {
     return JSON.stringify(value, (key, part: unknown) => {
         if (key === "triggers") {

@@ -68,7 +68,7 @@ export function readPreview(text: string): Preview {
     };
 }
 
-/** Policy violations from the engine's events, which precede the preview as one JSON object per line. */
+/** Extracts policy violations from Pulumi's event log, which is printed before the preview as JSON lines. */
 function violationsIn(text: string): Violation[] {
     return (text.match(/^\{.*"policyEvent":.*\}$/gm) ?? []).flatMap((line) => {
         const { policyEvent } = JSON.parse(line) as { readonly policyEvent?: Violation };
@@ -81,7 +81,7 @@ export function nameOf(urn: string): string {
     return urn.split("::").slice(3).join("::");
 }
 
-/** Types of the components that represent a machine or a worker pool. */
+/** Matches the Pulumi component types that represent a machine or a worker pool. */
 export const machineTypes = /^kubeadm:index:(Node|EtcdMember|LoadBalancer)$/;
 
 /** The machine name in a Pulumi component's URN. `prod-load-balancer-1` is shortened to `load-balancer-1`. */

@@ -9,7 +9,7 @@ interface Rerun {
     readonly script: string;
 }
 
-/** The review's description of each script when it runs again on an existing machine. */
+/** The text that the review shows when a script runs again on an existing machine, by script name. */
 const scriptDescriptions: Readonly<Record<string, string>> = {
     haproxy: "HAProxy reloads, connections stay open",
     membership: "its labels and taints are set",
@@ -61,8 +61,8 @@ function workerReruns(cluster: ClusterSteps): Rerun[] {
 }
 
 /**
- * The scripts that run again on a pool's workers during a rolling update. `renewed` lists the workers whose `prepare`
- * or `join` Pulumi Command is created or replaced.
+ * Lists the scripts that run again on a pool's workers during a rolling update. `renewed` names the workers on which
+ * Pulumi will run the `prepare` or `join` script.
  */
 function rolloutReruns(
     { urn, oldState, newState }: Step,

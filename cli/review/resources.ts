@@ -40,7 +40,7 @@ function byOperation(steps: readonly Step[]): ResourceChange[] {
     const operations = new Set([...Object.keys(descriptions), ...steps.map(({ op }) => op)]);
     return [...operations].flatMap((op) => {
         const names = steps.filter((step) => step.op === op).map(labelOf);
-        const what = descriptions[op] ?? `Pulumi plans the operation ${op}`;
+        const what = descriptions[op] ?? `planned Pulumi operation: ${op}`;
         return names.length === 0 ? [] : [{ names, what, isDeletion: op === "delete" }];
     });
 }

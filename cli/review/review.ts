@@ -14,7 +14,7 @@ export interface Review {
     readonly cluster?: string;
     /** Errors that block the update. If there are any, the update changes nothing. */
     readonly refused: readonly string[];
-    /** Warnings from the stack's policies and from the program. They are not compared with a saved review. */
+    /** Warnings from Pulumi policies and from the Pulumi program. Ignored when two reviews are compared. */
     readonly advice: readonly string[];
     readonly happens: readonly Happening[];
     readonly documents: readonly DocumentChange[];
@@ -28,8 +28,8 @@ export interface Review {
 const noChange = ["same", "read", "refresh"];
 
 /**
- * Summarizes a Pulumi preview by machine. `cluster`, a component name or `clusterName`, selects one cluster. Errors of
- * the other clusters are still included, because any error blocks `pulumi up` for the whole stack.
+ * Summarizes a Pulumi preview by machine. To review only one cluster, pass its KubeadmCluster name or `clusterName` as
+ * `cluster`. Errors in other clusters are still included, because any error blocks `pulumi up` for the whole stack.
  */
 export function reviewOf(stack: string, preview: Preview, cluster?: string): Review {
     const steps = preview.steps.filter(({ op }) => !noChange.includes(op));
@@ -126,7 +126,7 @@ function errorsOf({ diagnostics }: Preview): string[] {
         .filter((line) => line !== "" && !/^(preview failed|update failed)$/.test(line));
 }
 
-/** One line for each policy violation of this level: the policy's name, the problem and the remedy. */
+/** Formats each policy violation with the given enforcement level as one line: policy name, problem and remedy. */
 function violationLines({ violations = [] }: Preview, level: string, split: SplitPreview, only?: string): string[] {
     return violations
         .filter(({ enforcementLevel }) => enforcementLevel === level)

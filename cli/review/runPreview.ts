@@ -21,8 +21,8 @@ export async function previewStack(stack: Stack, flags: readonly string[] = []):
     // The plan contains plaintext secrets, so it is read from Pulumi's stdout and never written to disk.
     const preview = ["preview", ...flags, "--json", ...events, "--show-secrets", "--save-plan", "/dev/stdout"];
     const args = pulumiArguments(stack, [...preview, ...(await policyFlags(stack, flags))]);
-    // `| cat` gives Pulumi a real pipe: Node's pipes are sockets, which Linux cannot open as /dev/stdout. This hides
-    // Pulumi's exit code, but its errors are in the JSON output.
+    // `| cat` gives Pulumi a real pipe. Node.js uses sockets for child output, and Linux cannot open a socket as
+    // /dev/stdout. The pipe hides Pulumi's exit code, but the errors are in the JSON output.
     const { stdout } = await capture("sh", ["-c", 'pulumi "$@" | cat', "sh", ...args], { env, showsErrors: true });
     return readPreview(stdout);
 }

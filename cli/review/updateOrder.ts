@@ -17,7 +17,7 @@ function rankOf([node = ""]: readonly string[]): number {
     return ["support", "member", "controlPlane", "worker"].indexOf(kindOf(node));
 }
 
-/** The kind of a machine, by its name. Load balancers, the admin machine and the bastion are "support". */
+/** Classifies a machine by its name. Returns "support" for machines such as load balancers and the bastion. */
 export function kindOf(name: string): MachineKind | "support" {
     if (supportMachines.includes(name)) {
         return "support";

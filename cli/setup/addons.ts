@@ -11,7 +11,7 @@ import type { ScriptCall } from "./script";
 import type { Source } from "./source";
 import { downloadTarget } from "./system";
 
-/** How the stack's addons get into the local mirror. */
+/** The script calls that download or build the stack's addons, and any problems that prevent this. */
 export interface AddonSetup {
     /** Empty if there is nothing to download or build. */
     readonly calls: readonly ScriptCall[];
@@ -75,8 +75,8 @@ function offlineSetup({ files, images }: Needs): AddonSetup {
     const args = [...new Set(needs.flatMap(({ build }) => build ?? []))];
     const missing = needs.flatMap(({ title, build, isPresent }) => (build === undefined && !isPresent ? [title] : []));
     const problem =
-        `the local mirror lacks ${missing.join(", ")}, which cannot be built; run once with --online, ` +
-        `or set "file" instead of "url" for each chart or manifest and save each image as ${mirror}/images/IMAGE.tar`;
+        `the local mirror lacks ${missing.join(", ")}, which cannot be built offline; either run once with --online, ` +
+        `or supply the files yourself: set "file" instead of "url" for each chart or manifest and save each image as ${mirror}/images/IMAGE.tar`;
     return {
         calls: args.length === 0 ? [] : [{ path: "offline/build-addon.sh", args }],
         problems: missing.length === 0 ? [] : [problem],

@@ -60,7 +60,7 @@ export async function verifyChecksum(url: string, file: string, sha256: string |
     await pipeline(createReadStream(file), hash);
     if (hash.digest("hex") !== sha256) {
         throw new Error(
-            `${url} does not match its published checksum and is not used: the file was changed in transit or at its source; run the same command again${offlineAdvice()}`,
+            `${url} does not match its published checksum, so the download was rejected: the file was changed in transit or on the server; run the same command again${offlineAdvice()}`,
         );
     }
 }
@@ -120,5 +120,5 @@ function downloadError(url: string, reason: string): Error {
 }
 
 function offlineAdvice(): string {
-    return isLinux() ? ", or use --offline to build instead" : "";
+    return isLinux() ? ", or use --offline to build from source instead" : "";
 }

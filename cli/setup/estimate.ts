@@ -31,14 +31,14 @@ function finishedSeconds({ task, percent, runningSeconds }: TaskProgress): numbe
     return percent === "by-time" ? Math.min(runningSeconds, seconds * 0.9) : (seconds * percent) / 100;
 }
 
-/** Estimates the time left from the speed so far. Adding 120 s to `elapsed` and `finished` steadies early estimates. */
+/** Estimates the time left from the speed so far. The extra 120 s keeps early estimates from fluctuating. */
 export function secondsLeft(total: number, finished: number, elapsed: number): number {
     return Math.floor(((total - finished) * (elapsed + 120)) / (finished + 120));
 }
 
 /**
- * The remaining minutes to display, rounded up: in steps of 2 above 10 minutes, and in steps of 5 above 20. Small
- * increases are ignored, to avoid flicker.
+ * The remaining minutes to display. Values above 10 are rounded up to a multiple of 2, and values above 20 to a
+ * multiple of 5. Small increases are ignored, to avoid flicker.
  */
 export function steadyMinutes(shown: number, seconds: number): number {
     const exact = Math.ceil(seconds / 60);

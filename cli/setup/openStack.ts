@@ -10,8 +10,8 @@ export interface OpenOptions {
     /** Whether to create the stack if it does not exist in the user's Pulumi backend. */
     readonly creates?: boolean;
     /**
-     * Skips the check for a lost Pulumi state, which fails if a stack has a kubeconfig or encrypted config values but
-     * no state.
+     * Opens the stack even if its Pulumi state seems to be lost, that is, if the stack has a kubeconfig or encrypted
+     * config values but no state.
      */
     readonly acceptsLostState?: boolean;
 }
@@ -29,7 +29,7 @@ export async function openStack(stack: Stack, options: OpenOptions = {}): Promis
     if (options.acceptsLostState !== true) {
         refuseMissingState(stack);
     }
-    // Pass an empty Pulumi state instead of reading it, so that `pulumi stack import` can still repair a damaged state.
+    // Do not read the Pulumi state here: it may be damaged, and `pulumi stack import` must still be able to run.
     await useToolchain(await chooseSource(readSummary(stack, "")));
     useBackend(stack);
     await ensureStack(stack, options.creates === true ? "create" : "find");

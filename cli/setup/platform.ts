@@ -31,7 +31,10 @@ export async function preparePlatform(source: Source, summary: StackSummary): Pr
     }
 }
 
-/** Adds the given Kubernetes versions and addons to the local mirror, then builds the machines' Docker image. */
+/**
+ * For platform `local`: caches the given Kubernetes versions and addons on this computer, then builds the Docker image
+ * that the machines run.
+ */
 export async function prepareMachines(
     source: Source,
     versions: readonly string[],

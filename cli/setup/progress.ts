@@ -13,9 +13,7 @@ const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 let display: { readonly folder: string; readonly timer: NodeJS.Timeout } | undefined;
 
-/**
- * Shows the progress of these tasks while `action` runs. If a progress line is already shown, no second one is started.
- */
+/** Shows a progress line for the tasks in `work` while `action` runs, unless one is already being shown. */
 export async function withProgress<T>(work: readonly string[], action: () => Promise<T>): Promise<T> {
     if (work.length === 0 || display !== undefined) {
         return action();

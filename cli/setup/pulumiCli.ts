@@ -9,14 +9,14 @@ import { downloadTarget } from "./system";
 
 /** The version of the Pulumi CLI that is downloaded. */
 export const pulumiVersion = "3.259.0";
-/** The oldest version that is known to have --skip-plugin-pre-install. */
+/** The oldest Pulumi CLI version that is known to support --skip-plugin-pre-install. */
 const oldestVersion = "3.256.0";
 const releases = "get.pulumi.com/releases/sdk";
 
 /** The URL (without https://) of the checksum file for the Pulumi CLI download. */
 export const pulumiChecksums = `${releases}/pulumi-${pulumiVersion}-checksums.txt`;
 
-/** The folder of a suitable official Pulumi CLI: the user's own, or one that was downloaded earlier. */
+/** Returns the folder of the Pulumi CLI on PATH if that CLI is usable, or else the folder of an earlier download. */
 export async function findPulumiCli(): Promise<string | undefined> {
     const folders = (await isInstalledSuitable()) ? (variable("PATH") ?? "").split(delimiter) : [downloadFolder()];
     return folders.find((folder) => existsSync(join(folder, "pulumi")));

@@ -23,8 +23,8 @@ export interface Source {
  */
 export async function chooseSource(summary: StackSummary, asked?: SourceMode): Promise<Source> {
     const { mirror } = summary;
-    // Ignore a file:// mirror unless the machines are local containers. For remote machines, that path is not on this
-    // computer.
+    // Use a file:// mirror only if the machines are local containers. Otherwise the URL refers to a directory on the
+    // remote machines, not on this computer.
     const usesMirror = mirror !== "" && (!mirror.startsWith("file://") || needsLocalMachines(summary));
     if (usesMirror) {
         process.env["BASE_URL"] = mirror;
@@ -39,7 +39,7 @@ export async function chooseSource(summary: StackSummary, asked?: SourceMode): P
 /** Prints whether Pulumi and Kubernetes are downloaded or built from source, and why. */
 export function announceSource({ mode, reason }: Source, summary: StackSummary): void {
     const software = needsLocalMachines(summary) ? "Pulumi and Kubernetes are" : "Pulumi is";
-    const origin = mode === "online" ? `official ${software} downloaded` : `${software} built from package registries`;
+    const origin = mode === "online" ? `official ${software} downloaded` : `${software} built from source`;
     say(`${mode}, ${reason}: ${origin}`);
 }
 
@@ -54,8 +54,8 @@ function requestedSource(mode: string): Source {
 }
 
 /**
- * Chooses to download (online) if the official sites respond, and to build (offline) otherwise. Failed requests are
- * retried, unless an offline build is already cached.
+ * Returns mode "online" if the Pulumi and Kubernetes download sites respond, and "offline" otherwise. Failed requests
+ * are retried, unless an offline build is already cached.
  */
 async function detectSource(): Promise<Source> {
     if (!isLinux()) {

@@ -43,7 +43,7 @@ export function usesBuiltInBackend(stack: Stack): boolean {
     return userBackend(stack) === undefined;
 }
 
-/** The stack's state file in the built-in backend, if it exists. */
+/** The path of the Pulumi state file under `.state/STACK/backend`; undefined if there is none. */
 export function checkpointFile(stack: Stack): string | undefined {
     const stacks = join(builtInBackend(stack), ".pulumi", "stacks");
     const names = [`${stack.name}.json`, `${stack.name}.json.gz`];
@@ -62,7 +62,7 @@ export function backendProblem(stack: Stack): string | undefined {
             : `the state of stack ${name} is in ${builtIn}, but the selected backend is ${selected}; put PULUMI_BACKEND_URL=file://${builtIn} in front of the command, or move the stack to the other backend (docs/tasks/state.md)`;
     }
     if (readIfPresent(join(folder, "kubeconfig")) !== "" && !existsSync(builtIn)) {
-        return `the state of stack ${name} is missing, or is in a backend that is not selected; run pulumi login or set PULUMI_BACKEND_URL, or restore ${builtIn} from a backup; if there is no backup, see docs/tasks/adopt.md. If that cluster no longer exists, remove only ${folder}/kubeconfig: the folder may hold backups and a passphrase`;
+        return `the state of stack ${name} is missing, or is in a backend that is not selected; run pulumi login or set PULUMI_BACKEND_URL, or restore ${builtIn} from a backup; if there is no backup, see docs/tasks/adopt.md. If the stack's cluster no longer exists, remove only ${folder}/kubeconfig; keep the folder, which may hold backups and a passphrase`;
     }
     const organization = qualifiedName.slice(0, -name.length);
     return ["", "organization/", `organization/${projectName}/`].includes(organization)

@@ -34,7 +34,10 @@ export interface Connections {
     readonly knownHosts: string | undefined;
     readonly bucket: ClusterAccess["bucket"];
     readonly mirror: string | undefined;
-    /** The prefix of the machines' resource names; empty if the cluster is not a KubeadmCluster component. */
+    /**
+     * The string prepended to the names of the machines' Pulumi resources; empty if the cluster is not a KubeadmCluster
+     * component.
+     */
     readonly prefix: string;
 }
 
@@ -43,13 +46,13 @@ export interface Cluster extends Connections {
     /** `host:port` of the API server, as the nodes see it. */
     readonly endpoint: string;
     /**
-     * The name of the cluster's KubeadmCluster resource, with a suffix if several share that name. Undefined if the
-     * cluster is configured by a stack file.
+     * The Pulumi name of the KubeadmCluster component, with a suffix if several components share that name. Undefined
+     * if the stack does not use KubeadmCluster.
      */
     readonly component: string | undefined;
     readonly facts: Facts;
     readonly nodes: readonly NodeFacts[];
-    /** The encryption key of snapshots in S3. */
+    /** The key that encrypts the etcd snapshots uploaded to S3. */
     readonly snapshotsKey: string | undefined;
 }
 

@@ -21,7 +21,7 @@ export interface Described {
     /** `host:port` of the API server, as the nodes see it. */
     readonly endpoint: string;
     readonly machines: readonly DescribedMachine[];
-    /** The worker pools whose machines an Auto Scaling group adds and removes, without `pulumi up`. */
+    /** The worker pools that are scaled by an AWS Auto Scaling group rather than by `pulumi up`. */
     readonly autoscalingPools: readonly string[];
     readonly hasKubeProxy: boolean;
     readonly hasFlannel: boolean;
@@ -81,7 +81,7 @@ export function describeCluster(cluster: Cluster, keyFolder: string): Described 
 export function requireManaged({ isObserved }: Described, command: string): void {
     if (isObserved) {
         throw new Error(
-            `${command} is refused, because adoption is set to observe; set it to manage and run npm start first (docs/tasks/adopt.md)`,
+            `${command} is refused, because adoption is set to "observe"; set it to "manage" and run npm start first (docs/tasks/adopt.md)`,
         );
     }
 }

@@ -17,7 +17,7 @@ export function requireStackFile(stack: Stack): void {
     }
     if (checkpointFile(stack) !== undefined) {
         throw new Error(
-            `Pulumi.${name}.yaml is missing, but stack ${name} exists in the Pulumi backend; restore the file from git, or from its last used copy in ${folder}`,
+            `Pulumi.${name}.yaml is missing, but stack ${name} exists in the Pulumi backend; restore the file from git, or from the copy saved in ${folder}`,
         );
     }
     const names = stackNames(stack);
@@ -54,7 +54,7 @@ export async function ensureStack(stack: Stack, mode: "create" | "find"): Promis
         rmSync(lastArchive(stack), { force: true });
     } else if (!(await hasStack(stack))) {
         throw new Error(
-            `there is no stack ${qualifiedName} in ${userBackend(stack) ?? ""}; npm start creates it, and npm run pulumi -- stack init creates an empty one. If it belongs to an organization, use PULUMI_STACK=ORGANIZATION/${name}`,
+            `there is no stack ${qualifiedName} in ${userBackend(stack) ?? ""}; npm start creates it, and npm run pulumi -- stack init creates an empty one. If the stack belongs to an organization, use PULUMI_STACK=ORGANIZATION/${name}`,
         );
     }
 }
@@ -103,7 +103,7 @@ async function initStack(stack: Stack, salt: string): Promise<void> {
 }
 
 function adoptionAdvice({ folder }: Stack): string {
-    return `If it is lost for good, rename ${folder}; on platform hosts, you can then import the running cluster with npm run adopt (docs/tasks/adopt.md)`;
+    return `If you can no longer decrypt the stack, rename ${folder}; on platform hosts, you can then import the running cluster with npm run adopt (docs/tasks/adopt.md)`;
 }
 
 function throwIfNotCreated({ name }: Stack, failure: string | undefined): void {

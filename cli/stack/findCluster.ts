@@ -128,14 +128,14 @@ function namesOf(candidates: readonly Candidate[]): string {
         .join(", ");
 }
 
-/** Parses Pulumi's JSON, and replaces each decrypted secret with its value. */
+/** Parses Pulumi's JSON output, and replaces each secret's wrapper object with the plaintext value inside it. */
 function parseJson(text: string): unknown {
     try {
         return JSON.parse(text, (_key, value: unknown) => (isSecret(value) ? parseJson(value.plaintext) : value));
     } catch {
         // JSON.parse's error is not shown, because it quotes the input, which contains secrets.
         throw new Error(
-            "pulumi printed something other than JSON for the stack; check it with npm run pulumi -- stack",
+            "pulumi printed something other than JSON when reading the stack; to investigate, run npm run pulumi -- stack",
         );
     }
 }

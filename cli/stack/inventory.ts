@@ -8,7 +8,7 @@ import { kubeadmObjects, type Manifest, objectOf, type OwnedObject, stubOf } fro
 
 export type NodeSettings = Pick<Pool, "labels" | "taints">;
 
-/** What the program manages in a cluster, according to the Pulumi state. */
+/** The Kubernetes objects and node settings that pulumi-kubeadm manages, according to the Pulumi state. */
 export interface Inventory {
     readonly objects: readonly OwnedObject[];
     /** Each node's settings, by Node name. */
@@ -43,8 +43,8 @@ export function inventoryOf(cluster: Cluster, resources: readonly ExportedResour
             taints: [...(shared.taints ?? []), ...(own.taints ?? [])],
         };
     };
-    // Read the state's revision from the Stash resource. The stack output `facts` also has it, but may be stale after
-    // an update that skipped some resources.
+    // Read the state's revision number from the `pulumi.Stash` resource that stores it. The copy in the stack output
+    // `facts` may be stale after an update that skipped some resources.
     const revision = byName("pulumi:index:Stash").get(`${facts.clusterName}-state-revision`)?.inputs?.["input"];
     const hasNodeDns = nodes.length > 1 || (facts.autoscalingPools ?? []).length > 0;
     const firstControlPlane = nodes.find(({ role }) => role === "control-plane")?.name ?? "";

@@ -19,7 +19,7 @@ function readCheckpoint(stack: Stack): string {
 
 /**
  * Looks for evidence that a stack without a Pulumi state once had a cluster: a kubeconfig, or encrypted config values.
- * Returns a description of it. Encrypted values do not count after a `destroy`.
+ * Returns a description of the evidence. Encrypted values do not count after a `destroy`.
  */
 export function signOfLostState(stack: Stack): string | undefined {
     if (readIfPresent(join(stack.folder, "kubeconfig")) !== "") {
@@ -47,6 +47,6 @@ export function refuseMissingState(stack: Stack): void {
 
 function withoutBackup(stack: Stack): string {
     return readSummary(stack, "").platform === "hosts"
-        ? "If the state is lost for good, or the stack has no cluster: run npm run pulumi -- stack init, then npm run pulumi -- config set --secret hostsKey < FILE, and likewise for your other secrets. If the cluster is still running, import it afterwards with npm run adopt (docs/tasks/adopt.md)"
+        ? "If the state is lost for good, or the stack has no cluster: run npm run pulumi -- stack init, then npm run pulumi -- config set --secret hostsKey < FILE, where FILE is your SSH private key. Set your other secrets again in the same way. If the cluster is still running, import it afterwards with npm run adopt (docs/tasks/adopt.md)"
         : "If this stack really has no cluster, run npm run pulumi -- stack init, then set the encrypted values again";
 }

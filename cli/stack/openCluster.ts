@@ -26,7 +26,7 @@ export async function openCluster(stack: Stack): Promise<OpenCluster> {
     return { cluster, described: describeCluster(cluster, keyFolder), keyFolder };
 }
 
-/** Like `openCluster`, and also reads what the program manages in the cluster. */
+/** Like `openCluster`, but also lists the Kubernetes objects and node settings that pulumi-kubeadm manages. */
 export async function openWithInventory(stack: Stack): Promise<OpenCluster> {
     connect(stack);
     const { cluster, resources } = await findClusterResources(stack);

@@ -18,7 +18,7 @@ export interface OwnedObject {
     readonly step: string;
     /** The field manager with which the object is applied. */
     readonly manager: "pulumi-kubeadm" | "kubeadm" | typeof fieldManager;
-    /** Whether others may change the object, so that only its existence is checked. */
+    /** Whether users and controllers may edit the object. If true, only its existence is checked. */
     readonly allowsEdits?: boolean;
     /** The fields that the object must have. Their values are not compared. */
     readonly manifest: Manifest;

@@ -37,7 +37,7 @@ function fromAccess(access: ClusterAccess): Connections {
     const version: number = access.version;
     if (version !== accessVersion) {
         throw new Error(
-            `the "access" output has version ${version}, but this release reads version ${accessVersion}; use the release of pulumi-kubeadm that last updated the stack`,
+            `the "access" output has version ${version}, but this CLI reads version ${accessVersion}; use the release of pulumi-kubeadm that last updated the stack`,
         );
     }
     const { kubeconfig, loginKey, adminKey, bucket, mirror, prefix } = access;

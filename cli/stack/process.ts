@@ -35,8 +35,8 @@ export async function capture(file: string, args: readonly string[], options: Ca
 }
 
 /**
- * Runs a program on this terminal and returns its exit code. Ctrl-C reaches the child directly, and this process waits
- * for it: Pulumi needs that time to finish its steps and release its lock.
+ * Runs a program on this terminal and returns its exit code. On Ctrl-C, the child receives the signal and this process
+ * waits for the child to exit, so that Pulumi can finish its current operations and release its lock.
  */
 export async function runForeground(file: string, args: readonly string[]): Promise<number> {
     const child = execa(file, args, { stdio: "inherit", reject: false, cleanup: false, forceKillAfterDelay: false });

@@ -18,7 +18,6 @@ export function putOnPath(folder: string): void {
     process.env["PATH"] = [folder, process.env["PATH"]].join(delimiter);
 }
 
-/** Whether PATH has a file of this name. */
 export function isOnPath(program: string): boolean {
     return (variable("PATH") ?? "").split(delimiter).some((folder) => existsSync(join(folder, program)));
 }
@@ -49,8 +48,8 @@ export function putBuiltPluginsOnPath(): void {
 }
 
 /**
- * Symlinks plugins built with --offline into a PULUMI_HOME. With --online, removes the link so that Pulumi downloads
- * the official plugins.
+ * With --offline, makes PULUMI_HOME/plugins a symlink to the locally built plugins. With --online, removes the link so
+ * that Pulumi downloads the official plugins.
  */
 export function linkBuiltPlugins(home: string): void {
     const [folder, built] = [join(home, "plugins"), variable("PULUMI_KUBEADM_PLUGINS")];
@@ -69,8 +68,8 @@ export function linkBuiltPlugins(home: string): void {
 }
 
 /**
- * Stops Pulumi from logging every resource's inputs on each command. With 30 workers, that writes 24 MB and takes a
- * quarter of the run time. Pulumi has no setting for this, so its log folder is replaced with an empty file.
+ * Stops Pulumi from logging every resource's inputs on each command. With 30 workers, this logging writes 24 MB and
+ * takes a quarter of the run time. Pulumi has no setting for this, so its log folder is replaced with an empty file.
  */
 export function disableCommandLogs(home: string): void {
     const logs = join(home, "logs");

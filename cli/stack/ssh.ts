@@ -8,7 +8,7 @@ const longestOutput = 4_000_000;
 /** The number of machines that are contacted concurrently. */
 export const machinesAtOnce = 24;
 
-/** How to run `ssh` for a machine. */
+/** The arguments and working directory that `ssh` needs to connect to a machine. */
 export interface SshTarget {
     /** The `ssh` arguments that select the private key, known_hosts file, jump host and destination. */
     readonly ssh: readonly string[];
@@ -54,7 +54,7 @@ function identityArguments({ keyFile }: Login): string[] {
 
 /**
  * The ProxyCommand for a jump host. It repeats the ssh options, because it inherits none from the outer ssh. `folder`
- * is empty or ends with "/".
+ * is the path prefix for the key file and known_hosts, such as ".state/dev/".
  */
 export function proxyCommand({ keyFile, destination }: Login, folder = ""): string {
     const key = keyFile === undefined ? "-o ForwardAgent=no" : `-i ${folder}${keyFile}`;
@@ -102,7 +102,7 @@ export async function runAsRoot(machine: SshTarget, job: Job): Promise<SshResult
 export async function outputOf(machine: SshTarget & { readonly name: string }, job: Job): Promise<string> {
     const { code, stdout, stderr } = await runAsRoot(machine, job);
     if (code !== 0) {
-        // The remote scripts word their errors for `pulumi up`. Reword them to refer to the current CLI command.
+        // Errors from the remote scripts mention `pulumi up`. Make them refer to the current CLI command instead.
         const message = stderr
             .replace(/^ +next up: .*\n/m, "")
             .replaceAll("`pulumi up`", "this command")

@@ -8,10 +8,10 @@ import type { State } from "./state";
 
 /** Basic data from Pulumi.STACK.yaml and the Pulumi state. An empty string means "none". */
 export interface StackSummary {
-    /** The deployed platform, else the configured one; "unknown" if neither can be determined. */
+    /** The platform that the stack is deployed on. Falls back to the configured platform, and then to "unknown". */
     readonly platform: string;
     readonly clusterName: string;
-    /** The version after the next `pulumi up`: the configured one, else the running one. */
+    /** The configured Kubernetes version, or the running version if none is configured. */
     readonly kubernetesVersion: string;
     /** The value of the config key `mirror`. */
     readonly mirror: string;
@@ -40,7 +40,7 @@ const platformComponents = [
     ["local", "kubeadm:platforms:Local"],
 ] as const;
 
-/** Summarizes a stack from its file and its state. `fileText` is undefined if the stack file does not exist. */
+/** Summarizes Pulumi.STACK.yaml and the Pulumi state. `fileText` is undefined if the YAML file does not exist. */
 export function summarize(fileText: string | undefined, { resources, secretsProvider }: State): StackSummary {
     const file = parseFile(fileText);
     const entries = Object.entries(file?.config ?? {});

@@ -20,7 +20,7 @@ export interface MetricsServerManifestArgs {
     readonly hasExternalCloudProvider?: boolean;
     /** Whether the cluster's CA has signed the serving certificate of every kubelet. */
     readonly verifiesKubelets: boolean;
-    /** Whether the cluster has a single node, so that a second replica could not be scheduled. */
+    /** Whether the cluster has a single node, in which case a second replica cannot be scheduled. */
     readonly hasOneNode: boolean;
 }
 

@@ -5,7 +5,7 @@ import { flannelManifest } from "./flannel";
 import { networkPoliciesManifest } from "./networkPolicies";
 
 export interface PodNetworkArgs extends CiliumArgs {
-    /** The prefix of the addons' resource names. */
+    /** The string prepended to the names of the addons' Pulumi resources. */
     readonly prefix: string;
     /** Whether an earlier `pulumi up` has finished creating the cluster. */
     readonly exists: boolean;

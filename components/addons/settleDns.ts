@@ -26,8 +26,8 @@ export interface DnsArgs {
 }
 
 /**
- * Deploys CoreDNS to every node and checks that the changed addons start. This runs after all node changes, because
- * an addon may be down until the last node is updated.
+ * Deploys CoreDNS to every node and checks that each new or updated addon has a ready pod. This runs after all node
+ * changes, because an addon may be down until the last node is updated.
  */
 export function settleDns(
     name: string,

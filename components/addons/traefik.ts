@@ -115,7 +115,8 @@ const service = {
 };
 
 function deployment(args: TraefikArgs): KubernetesObject {
-    // Keep only pods of the same revision on separate nodes, so that a rollout can start a new pod beside an old one.
+    // The anti-affinity applies only between pods of the same revision, so that a rollout can start a new pod on the
+    // same node as an old one.
     const apart = {
         topologyKey: "kubernetes.io/hostname",
         labelSelector: { matchLabels: labels },
@@ -157,8 +158,8 @@ function container(args: TraefikArgs): object {
         name: "traefik",
         image: args.image,
         args: traefikFlags(args),
-        // Traefik answers this path before it has loaded its routes, so several successes are required. The pod must stay
-        // ready while it drains, or kube-proxy would drop the connections that still arrive.
+        // Traefik passes its health check before it has loaded its routes, so several successes are required. The pod
+        // must stay ready while it drains, or kube-proxy would drop the connections that still arrive.
         readinessProbe: {
             httpGet,
             periodSeconds: 1,

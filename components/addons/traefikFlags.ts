@@ -12,7 +12,10 @@ export interface TraefikFlagArgs {
     readonly flags: Readonly<Record<string, string>>;
 }
 
-/** Traefik's container ports. It uses 80 and 443, because a Gateway listener's port must match an entry point's. */
+/**
+ * Traefik's container ports. HTTP and HTTPS use 80 and 443, because Traefik accepts a Gateway listener only if an entry
+ * point has the same port.
+ */
 export const entryPoints = { web: ingressPorts.http, websecure: ingressPorts.https, traefik: 8080 } as const;
 /** How long a terminating pod waits for in-flight requests after `drainSeconds` have passed. */
 export const finishSeconds = 30;

@@ -4,7 +4,10 @@ import { type ClusterFacts, knownNodes } from "./clusterFacts";
 import { keyVersionOf } from "./encryption";
 import { machineChanges, replacedNodes } from "./replacements";
 
-/** The adoption fields of the stack output `facts` (ADR 36). They persist if the config key `adoption` is removed. */
+/**
+ * What the stack output `facts` records about an imported cluster (ADR 36). These fields are kept even if the user
+ * removes the config key `adoption`.
+ */
 export function adoptionFacts(
     wanted: ClusterConfig["adoption"],
     before: ClusterFacts | undefined,
@@ -23,9 +26,9 @@ export function adoptionFacts(
 }
 
 /**
- * Validates the config key `adoption`. `hasClaims` is true if any update, even an interrupted one, has created a Pulumi
- * resource that reserves a machine for this cluster. `adoption: observe` is then refused, because it would delete that
- * resource and thereby reset the machine.
+ * Validates the config key `adoption`. `hasClaims` is true if this stack already owns machines, even if the update that
+ * took them over was interrupted. `adoption: observe` is then refused: the stack would release those machines, and
+ * releasing a machine resets it.
  */
 export function adoptionProblems(
     wanted: ClusterConfig["adoption"],
@@ -39,29 +42,30 @@ export function adoptionProblems(
     }
     if (wanted === "observe" && isManaged) {
         return [
-            "adoption: cannot go back to observe; set it to manage, or detach the cluster with npm stop -- --keep-cluster",
+            'adoption: cannot go back to "observe"; set it to "manage", or detach the cluster with npm stop -- --keep-cluster',
         ];
     }
     if (before === undefined) {
         return wanted === "manage"
-            ? ["adoption: this stack has no cluster yet; select the right stack, or use adoption: observe first"]
+            ? ["adoption: this stack has no cluster yet; select the right stack, or use `adoption: observe` first"]
             : [];
     }
     if (before.adoption !== "observe") {
         return [];
     }
     if (wanted === undefined) {
-        return ["adoption: this config key is missing, but the adoption is unfinished; set it to observe or manage"];
+        return ['adoption: this config key is missing; set it to "observe" or "manage" until the adoption is done'];
     }
     const changes = [
-        // Once the switch to `adoption: manage` has begun, allow replacing nodes, since a machine may fail midway.
+        // A machine may fail during the switch to `adoption: manage`, so allow node replacements once the switch has
+        // begun.
         ...machineChanges(before, after, isInitialized ? replacedNodes(before, after) : []),
         ...(keyVersionOf(before) === keyVersionOf(after) ? [] : ["a new encryptionKeyVersion"]),
         ...(after.rotation === undefined ? [] : ["a rotation"]),
     ];
     return changes.map(
         (change) =>
-            `adoption: ${change} must wait until an update with adoption: manage has completed; if the cluster itself has changed, run npm stop -- --keep-cluster and adopt it again`,
+            `adoption: ${change} must wait until an update with "adoption: manage" has completed; if the cluster itself has changed, run npm stop -- --keep-cluster and adopt it again`,
     );
 }
 
@@ -76,7 +80,7 @@ export function adoptionEffects(before: ClusterFacts, after: ClusterFacts): Effe
         const among = (nodes: readonly string[]): string[] => nodes.filter((name) => conversions[name] === conversion);
         const drains = conversion === "drain";
         const text = `${drains ? "the node is drained, then " : ""}containerd and kubelet are replaced and restarted`;
-        const onControlPlane = `${text}, static pods restart, one node at a time; CoreDNS and kube-proxy are updated`;
+        const onControlPlane = `${text}; static pods restart, one node at a time; CoreDNS and kube-proxy are updated`;
         return [
             ...effectOn(among(controlPlaneNodes), { text: onControlPlane, drains, api }, "adoption"),
             ...effectOn(among(workerNodes), { text, drains }, "adoption"),

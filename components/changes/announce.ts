@@ -21,8 +21,9 @@ export async function advise(line: string, component?: Component): Promise<void>
 }
 
 /**
- * Logs the result of the mirror check. A missing file or image is only a warning, because the machines may already have
- * the file, or may pull the image from its upstream registry.
+ * Logs the files and images that are missing from the configured mirrors or could not be checked. A missing file or
+ * image is only a warning, because the machines may already have the file, or may pull the image from its upstream
+ * registry.
  */
 export async function adviseOfMirrors(
     { missing, unchecked }: Readonly<Record<"missing" | "unchecked", readonly string[]>>,

@@ -133,7 +133,7 @@ function removals(before: ClusterFacts, after: ClusterFacts): Effect[] {
     return removalEffects(removed, platforms[after.platform]);
 }
 
-/** The effect of changing one config key. Previews name `key` as the cause. */
+/** The effect of changing one config key. The preview shows `key` as the reason for the effect. */
 interface ChangeEffect extends SettingEffect, Pick<Impact, "drains" | "irreversible"> {
     readonly key: string;
     /** The effect on an external etcd member. */
@@ -152,8 +152,8 @@ function versionEffects(before: ClusterFacts, after: ClusterFacts): ChangeEffect
         {
             key: `kubernetesVersion ${from} to ${to}`,
             ...(etcdChanges ? { member: `etcd ${before.etcdVersion} becomes ${after.etcdVersion ?? ""}` } : {}),
-            controlPlane: `${drained}its static pods and its kubelet restart`,
-            worker: `${drained}its kubelet restarts`,
+            controlPlane: `${drained}the static pods and the kubelet restart`,
+            worker: `${drained}the kubelet restarts`,
             instances: instanceRefreshText,
             restartsApiServer: true,
             drains,
@@ -163,7 +163,9 @@ function versionEffects(before: ClusterFacts, after: ClusterFacts): ChangeEffect
     ];
 }
 
-/** Resizing external etcd restarts the API servers, because their flags list every member's address. */
+/**
+ * Adding or removing external etcd members restarts the API servers, because their flags list every member's address.
+ */
 function etcdSizeEffects({ etcdNodes: before }: ClusterFacts, { etcdNodes: after }: ClusterFacts): ChangeEffect[] {
     return before.length === after.length
         ? []
@@ -320,7 +322,7 @@ function poolSettingEffects(
 
 function renewalEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
     const due = Object.keys(after.renewals).filter((node) => after.renewals[node] !== before.renewals[node]);
-    const text = "its certificates are renewed and its static pods restart, one node at a time";
+    const text = "the certificates are renewed and the static pods restart, one node at a time";
     return effectOn(due, { text, ...apiServerRestart(before, after) }, "certificates expire soon");
 }
 
@@ -339,7 +341,7 @@ function staying(before: readonly string[], after: readonly string[]): string[] 
     return after.filter((name) => before.includes(name));
 }
 
-/** A label that stands for all instances of these autoscaling pools in a list of node names. */
+/** The text that a preview shows in place of node names for autoscaling pools, such as "instances of gpu, spot". */
 function instancesOf(pools: readonly string[]): string[] {
     return pools.length === 0 ? [] : [`instances of ${pools.join(", ")}`];
 }

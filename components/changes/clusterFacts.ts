@@ -56,8 +56,8 @@ export interface ClusterFacts
     /** The format version of the stack's Pulumi state; see `stateFormat`. */
     readonly schema: number;
     /**
-     * A revision number that grows with each config change. A higher number in the cluster means that this Pulumi state
-     * is outdated.
+     * The revision number of this Pulumi state, which grows with each config change. If the ConfigMap
+     * `pulumi-kubeadm-state` holds a higher number, this state is outdated.
      */
     readonly serial?: number;
     readonly keys?: Fingerprints;
@@ -111,7 +111,8 @@ export interface ClusterFacts
     /** Names of the auto scaling pools, whose machines join without SSH. */
     readonly autoscalingPools: readonly string[];
     /**
-     * On platform `local`: the host part of each machine's IP address, if it cannot be derived from the machine's name.
+     * On platform `local`: each machine's host number within the subnet. Omits machines whose number can be derived
+     * from their name.
      */
     readonly hosts: MachineRecords["hosts"];
 }
@@ -193,7 +194,7 @@ export function knownNodes({ controlPlaneNodes, workerNodes }: ClusterFacts): st
     return [...controlPlaneNodes, ...workerNodes];
 }
 
-/** The string fields that every release has saved in the stack output `facts`. */
+/** The string fields that the stack output `facts` contains in every version of pulumi-kubeadm. */
 const requiredStringFields: readonly (keyof ClusterFacts)[] = [
     "platform",
     "clusterName",

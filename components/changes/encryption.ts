@@ -16,15 +16,15 @@ export function encryptionRules(before: ClusterFacts, after: ClusterFacts): stri
 function whyUnreadable(before: ClusterFacts, after: ClusterFacts): string | undefined {
     const from = keyVersionOf(before);
     if (keyVersionOf(after) < from) {
-        return `Secrets are encrypted with the newer key; set encryptionKeyVersion to ${from} or more, even with hardened: false`;
+        return `Secrets are encrypted with a newer key version; set encryptionKeyVersion to ${from} or more, even with hardened: false`;
     }
     if (from === 0 && "encryption-provider-config" in before.settings.apiServerExtraArgs) {
-        return "Secrets are encrypted with the keys of your encryption-provider-config; keep that flag, or first decrypt the Secrets and remove the flag in a separate pulumi up";
+        return "Secrets are encrypted with the keys of your encryption-provider-config; keep that flag in apiServerExtraArgs, or first decrypt the Secrets and remove the flag in a separate pulumi up";
     }
     const gone = before.controlPlaneNodes.filter((name) => !after.controlPlaneNodes.includes(name));
     return gone.length === 0
         ? undefined
-        : `control planes that are being removed (${gone.join(", ")}) would serve requests without the new key; split this into two updates`;
+        : `control planes that are being removed (${gone.join(", ")}) would serve requests without the new key; remove them first, and change the key in a second update`;
 }
 
 /** The effects of rotating the encryption key for Secrets. */

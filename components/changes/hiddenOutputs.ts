@@ -6,7 +6,7 @@ import type { Resources } from "./lastOutputs";
 
 /** Stores outputs in the Pulumi state for the CLI and the next update. A StackReference cannot read them. */
 export class HiddenOutputs extends pulumi.ComponentResource {
-    /** False if `--target` or `--exclude` skipped the component's creation, so that its outputs are not stored. */
+    /** False if `--target` or `--exclude` skipped the component's creation. In that case no outputs are stored. */
     readonly exists: Promise<boolean>;
 
     constructor(name: string, outputs: pulumi.Inputs) {

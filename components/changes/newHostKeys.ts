@@ -58,7 +58,7 @@ async function hasClusterClaim(
     }
     const problem = `hosts: ${name} has a new hostKey, but SSH with that key failed (${output.trim().split("\n").at(-1) ?? ""})`;
     if (!pulumi.runtime.isDryRun()) {
-        throwAll("this change", [`${problem}; correct hostKey, or try again when the machine is up`]);
+        throwAll("this change", [`${problem}; fix the hostKey value, or try again when the machine is up`]);
     }
     await advise(
         `${problem}; pulumi up checks again, and replaces the node only if the machine was reinstalled`,

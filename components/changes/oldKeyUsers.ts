@@ -7,7 +7,7 @@ import type { SavedState } from "./savedState";
 const readUsers = new Script("components/cluster/read-key-users.sh", "kubectl-once.sh");
 const mostNames = 30;
 
-/** Warns about API clients outside this program's control that the next phase of a key rotation may break. */
+/** Warns that the next phase of a key rotation may break the user's own Kubernetes API clients. */
 export async function rotationWarnings(
     { phase }: Rotation,
     { admin: [admin], kubeconfig }: SavedState,
@@ -36,7 +36,7 @@ export function oldKeyUsers(phase: "sign" | "finish", output: string): string[] 
     const more = names.length > mostNames ? ` and ${names.length - mostNames} more` : "";
     const advice =
         phase === "sign"
-            ? "these pods started before the new CA was published; first restart those that call the Kubernetes API"
-            : "the tokens in these Secrets were signed by the old key, and will stop working; first recreate them";
+            ? "the following pods started before the new CA was published; before you continue, restart those that call the Kubernetes API"
+            : "the tokens in the following Secrets were signed by the old key, and will stop working; recreate the Secrets before you continue";
     return names.length === 0 ? [] : [`rotation: ${advice}: ${names.slice(0, mostNames).join(", ")}${more}`];
 }

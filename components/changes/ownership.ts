@@ -24,13 +24,13 @@ export function ownershipProblems(state: State, { api, record }: Pick<LiveCluste
     const { "stack-id": stackId = "none", format = "0", serial = "0", digest } = record;
     if (Number(format) > stateFormat) {
         return [
-            `state: the cluster was updated with state format ${format}, but this release supports up to ${stateFormat}; ` +
+            `state: the cluster was updated with state format ${format}, but this release of pulumi-kubeadm supports up to ${stateFormat}; ` +
                 "use the newer pulumi-kubeadm release, with the Pulumi state that it wrote",
         ];
     }
     if (Number(serial) > state.serial) {
         return [
-            `state: this Pulumi state is outdated, with serial ${state.serial} while the cluster has serial ${serial}; ${advice}`,
+            `state: this Pulumi state is outdated: its serial (revision number) is ${state.serial}, but the cluster has ${serial}; ${advice}`,
         ];
     }
     if (stackId !== state.stackId) {
@@ -38,7 +38,7 @@ export function ownershipProblems(state: State, { api, record }: Pick<LiveCluste
     }
     if (Number(serial) === state.serial && digest !== state.digest) {
         return [
-            `state: the cluster was updated from another copy of this Pulumi state (same serial, ${serial}); ${advice}`,
+            `state: the cluster was updated from another copy of this Pulumi state (both copies have serial number ${serial}, but their configurations differ); ${advice}`,
         ];
     }
     const others = Object.keys(state.keys).filter((name) => name in record && record[name] !== state.keys[name]);

@@ -26,7 +26,7 @@ export interface UpdateRequest {
     readonly releases: readonly object[];
     readonly last: LastOutputs;
     readonly resources: Resources;
-    /** The name prefix of the node resources. */
+    /** The string prepended to the names of the nodes' Pulumi resources. */
     readonly prefix: string;
 }
 
@@ -55,7 +55,8 @@ export async function planUpdate(
         if (after.adoption === undefined) {
             return { ...change, approval: firstApproval };
         }
-        // Increment `serial`, so that the Pulumi state that previously managed the cluster is rejected as outdated.
+        // Increment the cluster's revision number (`serial`). Any stack that managed the cluster before this adoption
+        // is then rejected as outdated.
         const { serial, conversions } = await verifyAdoption(config, after, given, opts);
         return { ...change, after: { ...after, conversions }, approval: { ...firstApproval, serial: serial + 1 } };
     }

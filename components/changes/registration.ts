@@ -41,7 +41,7 @@ export function cloudProviderRules(before: ClusterFacts, after: ClusterFacts): s
         ? []
         : [
               `cloudProvider: ${of(before, first)} cannot become ${of(after, first)} on ${nodes.join(", ")}, ` +
-                  "because a cloud controller manager initializes a node only when it registers; " +
+                  "because a cloud controller manager initializes a node only when the node first registers; " +
                   'revert cloudProvider or the kubelet flag cloud-provider, or add these nodes to the "replace" list',
           ];
 }
@@ -56,7 +56,7 @@ export function renamingRules(before: ClusterFacts, after: ClusterFacts): string
         if (kept.includes(machine) && old !== name) {
             return [
                 `nodes: ${machine}: name: ${old} cannot become ${name}, because Kubernetes cannot rename a node; ` +
-                    `set it back, or add ${machine} to the "replace" list`,
+                    `restore the old name, or add ${machine} to the "replace" list`,
             ];
         }
         const owner = owners.get(name) ?? machine;

@@ -17,7 +17,8 @@ export interface LastOutputs {
 }
 
 /**
- * Computes the values that depend on the previous `pulumi up`. `checksum` is the SHA-256 of the snapshot to restore.
+ * Computes the fields of `ClusterFacts` that depend on the previous `pulumi up`. `checksum` is the SHA-256 of the
+ * snapshot to restore.
  */
 export function carryOverFacts(
     config: ClusterConfig,

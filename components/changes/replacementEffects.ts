@@ -19,14 +19,14 @@ const inPlace: ReplacementTexts = {
     worker: "the node is drained, and rejoins on another machine",
 };
 
-/** The effects when the replacement joins before the old node is removed. */
+/** The preview texts for a replacement in which the new machine joins before the old one is removed. */
 const surging: ReplacementTexts = {
     ...inPlace,
     controlPlane: "another machine joins first, then the old node is removed",
     worker: "another machine joins first, then the old node is drained and removed",
 };
 
-/** The effects when the same machine is reset and reused. */
+/** The preview texts for a replacement that resets and reuses the same machine. */
 const reusing: ReplacementTexts = {
     disks: "reused",
     member: "the member leaves etcd, and rejoins after its machine is reset",
@@ -74,7 +74,7 @@ function effectsByRole(
 export const auxiliaryReplaced = "the machine is replaced";
 
 /**
- * Returns a pair [config key, preview text] for each config change that replaces the machine `name`, which is a load
+ * Lists the reasons why a machine is being replaced, as [config key, preview text] pairs. `name` identifies a load
  * balancer, the bastion, or the machine that runs kubectl.
  */
 export function auxiliaryReplacements(

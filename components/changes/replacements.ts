@@ -95,8 +95,8 @@ export function replacementRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses to replace so many nodes that `pulumi up` would deadlock. Each waiting node occupies one of Pulumi's
- * --parallel slots, and the replacement in progress needs a free slot.
+ * Refuses to replace so many nodes that `pulumi up` would deadlock. Each node that is waiting for its turn occupies one
+ * of Pulumi's --parallel slots, and the replacement in progress needs a free slot.
  */
 export function parallelismRules(before: Cluster, after: Cluster, parallelism: number): string[] {
     const { surges } = platforms[after.platform];
@@ -106,7 +106,7 @@ export function parallelismRules(before: Cluster, after: Cluster, parallelism: n
     return length <= parallelism || isRestored(before, after)
         ? []
         : [
-              `${length} node replacements would wait for each other, but Pulumi runs only ${parallelism} operations in parallel; ` +
+              `${length} node replacements would deadlock, because Pulumi runs only ${parallelism} operations in parallel; ` +
                   `put PULUMI_PARALLEL=${length + 1} in front of the command`,
           ];
 }
@@ -126,7 +126,7 @@ function lossRules(before: Cluster, after: Cluster): string[] {
         ...(others.length === 0 && requested.includes(only)
             ? [
                   `${keyOf(only)}: ${only} is the only control plane, so no other machine ` +
-                      `${onlyMember === "" ? "holds the cluster's data" : "serves its API"}; ` +
+                      `${onlyMember === "" ? "holds the cluster's data" : "serves the Kubernetes API"}; ` +
                       "set controlPlaneNodes to 3 first, and replace the machine in a second update",
               ]
             : []),
@@ -149,8 +149,8 @@ function lossRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses an update that reinstalls the machines of half or more of the etcd members. etcd would lose quorum, because
- * the disks are wiped before the members can be removed.
+ * Refuses an update that reinstalls at least half of the machines that run etcd. etcd would lose quorum, because the
+ * disks are wiped before the members can be removed.
  */
 function quorumRules(before: Cluster, after: Cluster): string[] {
     const members = etcdMembers(before);
@@ -160,7 +160,7 @@ function quorumRules(before: Cluster, after: Cluster): string[] {
         ? []
         : [
               `hosts: ${rebuilt.length} of ${members.length} etcd members would lose their disks (${rebuilt.join(", ")}), and etcd would lose quorum; ` +
-                  "rebuild one server in each update; if the disks are already gone, set restoreFrom to the latest snapshot",
+                  "rebuild only one server per update; if the disks are already gone, set restoreFrom to the latest snapshot",
           ];
 }
 
@@ -177,7 +177,7 @@ function adminRules(before: Cluster, after: Cluster): string[] {
         ? []
         : [
               `${machine} cannot be replaced or get a new SSH login in an update that removes nodes (${leaving.join(", ")}), ` +
-                  "because it runs kubectl to remove them; change that machine first, and remove the nodes afterwards",
+                  "because the removal runs kubectl on that machine; update the machine first, and remove the nodes afterwards",
           ];
 }
 

@@ -70,7 +70,7 @@ export function restoreRules(before: RestoredCluster, after: RestoredCluster): s
         ...(gone.length === 0
             ? []
             : [
-                  `restoreFrom: a restore and the removal of nodes (${gone.join(", ")}) cannot be combined in one update; ` +
+                  `restoreFrom: an etcd restore and the removal of nodes (${gone.join(", ")}) cannot be combined in one update; ` +
                       "restore first, then remove the nodes",
               ]),
     ];

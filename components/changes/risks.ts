@@ -11,7 +11,7 @@ export interface Risk {
     readonly advice: string;
     /** Whether this problem already causes requests to the cluster to fail. */
     readonly isFailing: boolean;
-    /** Which upgrades this problem would block midway. Only minor version upgrades drain nodes. */
+    /** Which upgrades would get stuck on this problem: all, or only minor version upgrades (which drain nodes). */
     readonly stops?: "all" | "minor";
 }
 
@@ -140,8 +140,8 @@ function budgetRisk({ metadata: { namespace = "", name, ownerReferences }, spec,
             what: `the PodDisruptionBudget ${namespace}/${name} allows no disruption (${status.currentHealthy} pods are healthy, ${status.desiredHealthy} required), so it blocks drains`,
             advice: `add a replica or relax the budget; if a Kubernetes operator moves these pods off cordoned nodes, skip this check with npm run kubectl -- annotate poddisruptionbudget --namespace ${namespace} ${argument} ${ignoreAnnotation}=true`,
             isFailing: false,
-            // A PodDisruptionBudget with ownerReferences does not block the upgrade: database operators block evictions
-            // on purpose, and move the primary themselves when its node is cordoned.
+            // Allow the upgrade if a controller owns the PodDisruptionBudget. Database operators block evictions on
+            // purpose, and move the primary database themselves when its node is cordoned.
             ...(ownerReferences === undefined ? { stops: "minor" as const } : {}),
         },
     ];
@@ -158,8 +158,9 @@ function apiServiceRisk({ metadata: { name }, status: { conditions = [] } }: Api
 }
 
 /**
- * Finds APIs that are in use but removed by the next minor version. They never block an upgrade: the metric also counts
- * requests from Kubernetes' own controllers, and is reset only when the API server restarts.
+ * Finds APIs that are in use but will be removed in the next minor version. These findings never block an upgrade,
+ * because apiserver_requested_deprecated_apis also counts requests from Kubernetes' own controllers, and is reset only
+ * when the API server restarts.
  */
 function removedApis(metrics: string, version: string): Risk[] {
     const next = minorOf(version).replace(/\d+$/, (minor) => String(Number(minor) + 1));
@@ -171,6 +172,7 @@ function removedApis(metrics: string, version: string): Risk[] {
             ? `a client uses ${api}, which Kubernetes ${removed} removes`
             : [];
     });
-    const advice = "update the client before upgrading; the audit log marks its requests with k8s.io/removed-release";
+    const advice =
+        "update the client before upgrading; to identify it, search the audit log for k8s.io/removed-release";
     return [...new Set(texts)].map((what) => ({ what, advice, isFailing: false }));
 }

@@ -28,13 +28,13 @@ export function rotationRules(
         return newKeyRules(before?.rotation, after, keys);
     }
     if (before === undefined) {
-        return ["rotation: the cluster has not been created yet; remove rotation from the configuration"];
+        return ["rotation: the cluster has not been created yet; remove the rotation setting until the cluster exists"];
     }
     const isComplete = saved?.to.count === before.rotation?.count;
     const allowed = allowedPhases(saved, isComplete);
     if (!allowed.some((each) => positionOf(each) === positionOf(wanted))) {
         return [
-            `rotation: ${asConfig(wanted)} cannot follow ${asConfig(current)}${isComplete ? "" : ", which was not fully applied"}; ` +
+            `rotation: cannot change to ${asConfig(wanted)} directly from ${asConfig(current)}${isComplete ? "" : ", which was not fully applied"}; ` +
                 `use ${[current, ...allowed].map(asConfig).join(" or ")}`,
         ];
     }
@@ -48,8 +48,8 @@ export function rotationRules(
 }
 
 /**
- * Requires a new `encryptionKeyVersion` in the phase `finish`, so that Secrets are re-encrypted with a key derived from
- * the new encryption seed.
+ * Requires a higher `encryptionKeyVersion` when a key rotation enters the phase `finish`. The rotation replaces the
+ * seed from which encryption keys are derived, and Secrets must be re-encrypted with a key from the new seed.
  */
 function newKeyRules(from: Rotation | undefined, after: ClusterFacts, newKey: number): string[] {
     return from?.phase === "sign" && after.rotation?.phase === "finish" && keyVersionOf(after) < newKey
@@ -88,7 +88,7 @@ export function rotationEffects(before: ClusterFacts, after: ClusterFacts): Effe
         trust: "the old keys sign certificates and tokens, and the new keys are trusted too; the built-in addons restart; all kubeconfigs change, so give users the new ones",
         sign: "the new keys sign certificates and tokens, and the old keys are still trusted; all kubeconfigs change, so give users the new ones",
         finish: isFinal
-            ? "certificates and tokens signed by old keys are rejected; this stack can still restore older snapshots"
+            ? "certificates and tokens signed by old keys are rejected; this stack can still restore etcd snapshots taken before the rotation"
             : "the new keys are deleted",
     };
     const api = controlPlaneNodes.length === 1 || etcdNodes.length === 1 ? "outage" : "pause";

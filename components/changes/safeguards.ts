@@ -39,13 +39,13 @@ export interface Update {
 /** The values to save in the stack outputs, once `pulumi up` has passed its safety checks and completed. */
 export interface Approval {
     readonly serial: number;
-    /** Fingerprints of the cryptographic keys that must not change. */
+    /** Fingerprints of the cluster's keys (such as the CA keys), used to detect a lost or changed key. */
     readonly keys: Fingerprints;
     /** The `confirmDeletion` entries to record as used, so that they cannot confirm a later deletion. */
     readonly confirmed: readonly string[];
 }
 
-/** Stands in for the result of the safety checks in the first `pulumi up`, since a new cluster needs no checks. */
+/** The fixed result used for a new cluster, whose first `pulumi up` skips the safety checks. */
 export const firstApproval: Approval = { serial: 1, keys: {}, confirmed: [] };
 
 /**
@@ -55,15 +55,16 @@ export const firstApproval: Approval = { serial: 1, keys: {}, confirmed: [] };
 export async function approve(update: Update, opts: pulumi.InvokeOptions): Promise<Approval> {
     const { config, before, after, state } = update;
     const confirmations = splitConfirmations(config.confirmDeletion, before.confirmed ?? []);
-    // An interrupted update may already have deleted the keys that a rotation retires.
+    // Do not check the keys that a key rotation is retiring: an interrupted update may already have deleted them.
     const trusted = trustedKeyNames(after.rotation ?? neverRotated);
     const allKeys = Object.entries({ ...state.keys, ...before.keys }).filter(([name]) => trusted.includes(name));
     const keys = Object.fromEntries(allKeys.filter(([name]) => !confirmations.valid.includes(name)));
     const lost = Object.keys(keys).filter((name) => state.keys[name] !== keys[name]);
     throwAll("this change", lost.length === 0 ? [] : [lostKeysProblem(lost)]);
 
-    // Turning `deletionProtection` on counts as a change, so that older, unprotected copies of the Pulumi state are
-    // rejected as outdated. Turning it off does not count, because that must work even if the cluster is unreachable.
+    // Treat enabling `deletionProtection` as a change, so that older copies of the Pulumi state, which lack the
+    // protection, are rejected as outdated. Disabling it is not treated as a change, because it must be possible even
+    // if the cluster is unreachable.
     const isChanged =
         configDigest(config, after, state.encryptionSeed, update.releases) !== state.digest ||
         (config.deletionProtection && before.deletionProtection !== true);
@@ -75,7 +76,8 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
 
     const found = live === undefined ? [] : liveDeletions(update, live, pulumi.runtime.isDryRun());
     const deletions = [...configuredDeletions(before, after), ...found];
-    // Check the previous setting too, so that one `pulumi up` cannot both turn the protection off and delete nodes.
+    // Check the previous value of `deletionProtection` too, so that one `pulumi up` cannot both turn the protection off
+    // and delete nodes.
     const isProtected = config.deletionProtection || before.deletionProtection === true;
     throwAll("this change", isProtected ? unconfirmed(deletions, confirmations) : []);
     const hasLocalPath = [before, after].some(({ settings }) => settings.storage === "local-path");
@@ -159,7 +161,7 @@ export function liveDeletions(
             ];
         }
         const claims = localClaims(live, last.nodes?.find((node) => node.name === name)?.nodeName ?? name);
-        const description = `${name} holds the local volumes of ${claims.join(", ")}; the data in these PersistentVolumeClaims is not moved to another machine`;
+        const description = `${name} holds the local volumes of ${claims.join(", ")}; the data of these PersistentVolumeClaims will not be moved to another machine`;
         return claims.length === 0 ? [] : [{ name, description }];
     });
 }

@@ -17,8 +17,8 @@ import type { SavedKeys } from "./keyPlan";
 import { nameInUrn, type Resources } from "./lastOutputs";
 
 /**
- * Cluster details read from the resources in the Pulumi state. Unlike the stack outputs, they reflect an interrupted
- * `pulumi up` too.
+ * What the resources in the Pulumi state record about the cluster. Unlike the stack outputs, this includes changes made
+ * by an interrupted `pulumi up`.
  */
 export interface SavedState extends Revision {
     /** A random ID that links this stack to its cluster. Empty if an older pulumi-kubeadm release wrote the state. */
@@ -30,7 +30,7 @@ export interface SavedState extends Revision {
     readonly kubeconfig: string;
     readonly admin: readonly Connection[];
     readonly controlPlanes: readonly Connection[];
-    /** Whether an unfinished restore has already discarded the old cluster. */
+    /** Whether an etcd restore was interrupted after it had discarded the old cluster. */
     readonly isRestoring: boolean;
 }
 
@@ -39,8 +39,8 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     const { clusterName, controlPlaneEndpoint, controlPlaneNodes, restore } = facts;
     const { byName, output, text } = reader(resources, clusterName);
     const { sources, fingerprints, record } = savedKeys(resources, clusterName);
-    // Some resource names change during a key rotation. Try the name from the last completed phase first. If an
-    // interrupted update has deleted that resource, use the name from the interrupted phase.
+    // A key rotation replaces some resources with differently named ones. Prefer the resource from the last completed
+    // rotation phase. If an interrupted update has already deleted it, use the resource from the interrupted phase.
     const existing = (name: string, versionOf: typeof signingVersion): string =>
         [facts.rotation, record?.to]
             .map((rotation) => versioned(name, versionOf(rotation ?? neverRotated)))

@@ -115,8 +115,8 @@ function serviceAccountTokenRules(before: ClusterFacts, next: ClusterFacts): str
 
 function rejectedTokensMessage(flag: string, description: string, instead: readonly string[]): string {
     return (
-        `apiServerExtraArgs: ${flag}: tokens of running pods are ${description}, and would be rejected; ` +
-        `set it to [${instead.join(", ")}], and remove the last entry after a day, when the tokens have been refreshed`
+        `apiServerExtraArgs: ${flag}: the service account tokens of running pods were ${description}, and would be rejected; ` +
+        `set the flag to [${instead.join(", ")}], and remove the last entry after a day, when the tokens have been refreshed`
     );
 }
 
@@ -163,7 +163,7 @@ function flagFileRules(before: ClusterFacts, after: ClusterFacts): string[] {
         return gone.length === 0
             ? []
             : [
-                  `${key}: a file used by a flag (${gone.join(", ")}) cannot be dropped in an update that adds control planes ` +
+                  `${key}: a flag that refers to a file (${gone.join(", ")}) cannot be changed or removed in an update that adds control planes ` +
                       `(${joining.join(", ")}), because new control planes start with the old flags; split this into two updates`,
               ];
     });
@@ -184,7 +184,7 @@ export function versionChangeProblems(from: string, to: string): string[] {
 
 function downgrade(before: string, after: string): string | undefined {
     return compareVersions(before, after) > 0
-        ? `Kubernetes cannot be downgraded; set ${before} or a later version, or set restoreFrom to a snapshot taken with the older version`
+        ? `Kubernetes cannot be downgraded; use ${before} or later, or set restoreFrom to an etcd snapshot taken on the version that you want to go back to`
         : undefined;
 }
 
@@ -194,9 +194,9 @@ function skippedMinor(before: string, after: string): string | undefined {
 }
 
 /**
- * Refuses an upgrade that also adds nodes or removes control planes. A new node would be newer than the API servers. A
- * control plane that awaits removal is not upgraded, which blocks kubeadm's addon upgrade. Neither applies to an etcd
- * restore.
+ * Refuses an upgrade that also adds nodes or removes control planes. A new node would run a newer version than the API
+ * servers. A control plane that is about to be removed would stay on the old version, so kubeadm would not upgrade its
+ * addons. This check is skipped during an etcd restore.
  */
 function upgradeAndResizeRules(before: ClusterFacts, after: ClusterFacts): string[] {
     if (before.kubernetesVersion === after.kubernetesVersion || isRestored(before, after)) {

@@ -24,7 +24,7 @@ const loginsAtOnce = 8;
 export type Report = Readonly<Record<string, string | undefined>>;
 
 export interface Verified extends Required<Pick<ClusterFacts, "conversions">> {
-    /** The Pulumi state revision number that the previous stack recorded in the cluster, or 0 if there is none. */
+    /** If another stack managed this cluster before, the revision number of that stack's Pulumi state; otherwise 0. */
     readonly serial: number;
 }
 
@@ -48,7 +48,7 @@ export async function verifyAdoption(
         if (report["end"] !== undefined) {
             return { name, report, problems: machineProblems(name, report, facts, pki) };
         }
-        const problem = `the machine or its Node cannot be read: ${output.split("\nFAILED")[0]?.trim().split("\n").at(-1) ?? ""}`;
+        const problem = `could not inspect the machine or its Node object: ${output.split("\nFAILED")[0]?.trim().split("\n").at(-1) ?? ""}`;
         if (pulumi.runtime.isDryRun()) {
             await advise(`adoption: ${name}: ${problem}; pulumi up will retry this check`, opts.parent);
         }
@@ -76,10 +76,13 @@ export function machineProblems(name: string, report: Report, facts: ClusterFact
         const isOurs = name === admin || hasPem(report["haproxy"], opensslTrustAnchors(pki.ca?.certPem ?? ""));
         return [
             ...claim,
-            ...unless(report["node"] === undefined, "the machine is a node; use a machine outside the cluster"),
+            ...unless(
+                report["node"] === undefined,
+                "the machine is a node, so it cannot also be the load balancer or the admin machine; use a machine outside the cluster",
+            ),
             ...unless(
                 isOurs,
-                `this machine has no HAProxy that trusts pki.ca; if you run your own load balancer, name this machine ${admin}`,
+                `this machine is listed as a load balancer, but has no HAProxy that trusts pki.ca; if you run your own load balancer, rename this hosts entry to "${admin}", so that the machine only runs kubectl`,
             ),
         ];
     }
@@ -114,7 +117,7 @@ function controlPlaneProblems(report: Report, facts: ClusterFacts, pki: GivenPki
         ),
         ...unless(
             (report["encryption"] ?? fingerprint("")) === fingerprint(keys),
-            "the machine's Secret encryption keys do not match pki.encryptionKeys",
+            "the machine's keys for encrypting Secrets do not match pki.encryptionKeys",
         ),
         ...differs("encryptionKeyVersion", String(encryptionKeys.length), String(keyVersionOf(facts))),
         ...differs(
@@ -129,11 +132,11 @@ function controlPlaneProblems(report: Report, facts: ClusterFacts, pki: GivenPki
         ...unless(unlisted.length === 0, `the hosts setting has no entry for the nodes ${unlisted.join(", ")}`),
         ...unless(
             report["converted"] !== undefined || facts.cni === "none",
-            "the cluster has its own pod network; set cni: none",
+            "the cluster already has a CNI plugin; to keep it, set `cni: none`",
         ),
         ...unless(
             Number(report["format"] ?? 0) <= stateFormat,
-            "a newer release of pulumi-kubeadm has managed the cluster; adopt it with that release",
+            "the cluster was previously managed by a newer release of pulumi-kubeadm; use that release to adopt it",
         ),
     ];
 }

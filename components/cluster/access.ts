@@ -19,7 +19,7 @@ export interface MachineAccess {
     readonly bastion?: string;
 }
 
-/** The secret stack output `access`: the logins and keys that commands such as `npm run status` connect with. */
+/** The secret stack output `access`. Commands such as `npm run status` use it to connect to the cluster. */
 export interface ClusterAccess {
     /** The format version. Increase it with any change that an older pulumi-kubeadm CLI would misread. */
     readonly version: 1;
@@ -80,15 +80,15 @@ function machineAccess(machine: Machine, { admin, adminKey }: Platform) {
         user,
         hostKey,
         key: machine === admin && adminKey !== undefined ? ("adminKey" as const) : ("loginKey" as const),
-        // The jump host is always the machine that runs kubectl (`admin`).
+        // If there is a jump host, it is always `admin`, the machine from which scripts manage the cluster.
         ...(proxy === undefined ? {} : { bastion: admin.name }),
     };
 }
 
 /**
- * The stack output `access` after a partial update (`--target` or `--exclude`). Like the stack output `nodes`, it lists
- * the machines of the last complete update, because added machines may not exist yet and removed ones may still exist.
- * Addresses and keys are refreshed if they are known, because the partial update may have replaced a machine.
+ * Builds the stack output `access` after a partial update (`--target` or `--exclude`). The machine list is kept from
+ * the last complete update, because added machines may not exist yet and removed ones may still exist. Addresses and
+ * keys are refreshed if they are known, because the partial update may have replaced a machine.
  */
 export function afterPartialUpdate(last: ClusterAccess, current: ClusterAccess): ClusterAccess {
     const isKnown = (value: unknown): boolean => value !== undefined && !pulumi.containsUnknowns(value);

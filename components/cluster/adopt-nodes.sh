@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Takes the place of `kubeadm init` in an adopted cluster: annotates each Node with the ID of its machine.
-# Without the annotation, admit.sh would treat the Node as the leftover of a replaced machine.
+# Annotates each Node with the ID of its machine when this stack takes over an existing cluster.
+# It runs instead of `kubeadm init`. Without the annotation, admit.sh would treat the Node as the leftover of a replaced
+# machine.
 : "${NAMES[@]:?}" "${IDENTITIES[@]:?}"
 
 main() {

@@ -32,7 +32,7 @@ export class Cluster extends pulumi.ComponentResource {
     readonly joined: pulumi.Output<unknown>;
     /** For each node name, the machine that was allowed to join under that name. */
     readonly admissions: pulumi.Output<Record<string, Admission>>;
-    /** The earliest certificate expiry date of each control plane, by node name. */
+    /** For each control plane node, by name, the date on which the first of its certificates expires. */
     readonly certificatesEnd: pulumi.Output<Record<string, string>>;
     /** The SSH command for each machine. The commands use the key files that `npm start` writes. */
     readonly sshCommands: pulumi.Output<Record<string, string>>;

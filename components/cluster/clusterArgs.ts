@@ -21,11 +21,14 @@ export interface ClusterArgs extends RestoreSource {
     readonly renewals: Readonly<Record<string, string>>;
     /** Changing this date renews the kubelet serving certificates of all workers. */
     readonly workerCertificatesIssued?: string | undefined;
-    /** Which machine ran each node after the last completed `pulumi up`, by node name. */
+    /** Maps each node name to the machine that had that name at the end of the last completed `pulumi up`. */
     readonly admissions: Readonly<Record<string, Admission>>;
     /** Version of the Secrets encryption key that all API servers have when `pulumi up` starts. @default 0 */
     readonly keyVersion?: number;
-    /** Fingerprints of the running cluster's CA keys, service account key and encryption seed. @default none */
+    /**
+     * Fingerprints of the running cluster's CA keys, its service account key, and the seed from which its encryption
+     * keys are derived. @default none
+     */
     readonly keys?: Fingerprints;
     /** The sets of cryptographic keys to use, and the progress of their rotation. @default one generated set of keys */
     readonly keyPlan?: KeyPlan;

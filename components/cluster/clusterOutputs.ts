@@ -28,7 +28,7 @@ export function nodeFacts(machines: readonly Machine[], version: string): pulumi
     );
 }
 
-/** The earliest certificate expiry date of each control plane. */
+/** For each control plane node, the date on which the first of its certificates expires. */
 export function certificatesEnd(nodes: readonly Node[]): pulumi.Output<Record<string, string>> {
     const ends = nodes.map(({ machine, certificatesEnd: end }) => pulumi.all([machine.name, end]));
     return pulumi.all(ends).apply((all) => Object.fromEntries(all.filter(([, end]) => end !== "")));

@@ -8,7 +8,10 @@ import { ownerKey } from "../addons/releases/release";
 import { releaseStep } from "../addons/releases/releaseAddon";
 import type { PhaseArgs } from "./clusterArgs";
 
-/** Ends a key rotation phase by updating the affected Kubernetes objects, once all nodes are updated. */
+/**
+ * Completes a key rotation phase once all nodes are updated: updates the CAs that extension API servers trust, and
+ * restarts the built-in addons if necessary.
+ */
 export function completeRotation(args: PhaseArgs, members: readonly pulumi.Resource[]): pulumi.CustomResource[] {
     const { name, parent, config, context, now, snapshot } = args;
     const { rotation } = context.pki;
@@ -22,10 +25,11 @@ export function completeRotation(args: PhaseArgs, members: readonly pulumi.Resou
         });
         await waitUntilPublished(client, data["client-ca-file"]);
         // Overwrite the CAs in this ConfigMap, because the API servers never remove old ones. Extension API servers
-        // such as metrics-server use them to authenticate clients.
+        // such as metrics-server use this ConfigMap to authenticate clients.
         const object = ["--namespace", "kube-system", "configmap", "extension-apiserver-authentication"];
         await client.kubectl(["patch", ...object, "--patch", JSON.stringify({ data })]);
-        // After a restore, pods may have started with the CA that the snapshot had in kube-root-ca.crt.
+        // Restart the addons after an etcd restore too: their pods may have loaded an outdated CA from the restored
+        // ConfigMap kube-root-ca.crt.
         if (rotation.phase === "trust" || snapshot.checksum !== "") {
             await restartAddons(client, [...builtInAddons(config), config.cni], now);
         }
@@ -55,8 +59,8 @@ async function restartAddons(client: AdminClient, addons: readonly string[], now
         "--all-namespaces",
         "--show-managed-fields",
     );
-    // Like `kubectl rollout restart`, but with one timestamp for all workloads. The node-dns pod template is a copy of
-    // CoreDNS's, so both must get the same annotation.
+    // Like `kubectl rollout restart`, but with one timestamp for all workloads. The DaemonSet node-dns copies its pod
+    // template from the CoreDNS Deployment, so both must get the same annotation.
     const metadata = { annotations: { "kubectl.kubernetes.io/restartedAt": now } };
     const patch = [
         "--field-manager",
@@ -64,7 +68,7 @@ async function restartAddons(client: AdminClient, addons: readonly string[], now
         "--patch",
         JSON.stringify({ spec: { template: { metadata } } }),
     ];
-    // kube-proxy goes first, because the others reach the API server through it.
+    // Restart kube-proxy first, because the other addons need it to reach the API server.
     const rank = (workload: KubernetesObject): number => (workload.metadata.name === "kube-proxy" ? 0 : 1);
     const workloads = all.filter((each) => isBuiltIn(each, addons)).sort((one, other) => rank(one) - rank(other));
     for (const { kind, metadata: own } of workloads) {

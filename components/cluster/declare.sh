@@ -26,8 +26,8 @@ $(pool_lines)
 RECORD
 }
 
-# with_earlier_names ENTRIES: prints the custom node names (NAMES), plus any previously recorded names (ENTRIES) that
-# are no longer configured. The old names are needed to find the pool of a node that is still being removed.
+# with_earlier_names RECORDED: prints the custom node names in NAMES, followed by the names in RECORDED that are no
+# longer configured. The old names are needed to find the pool of a node that is still being removed.
 with_earlier_names() {
   local entry entries=("${NAMES[@]}")
   for entry in $1; do

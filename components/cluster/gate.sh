@@ -29,8 +29,8 @@ refuse_downgrade() {
     "set kubernetesVersion to $newest, and run \`pulumi up\` again to finish the upgrade"
 }
 
-# Whether no kubelet or API server is newer than KUBERNETES_VERSION. Ignores auto scaling nodes, because they are
-# upgraded last and a restore does not replace them.
+# Whether all kubelets and API servers run KUBERNETES_VERSION or older. Ignores the nodes of autoscaling pools, because
+# they are upgraded last and are not replaced when an etcd snapshot is restored.
 nothing_is_newer() {
   local kubelets servers
   kubelets=$(kubectl get nodes --selector '!pulumi-kubeadm/pool' \
@@ -60,8 +60,8 @@ newest_version() {
   tr - '~' | sort --version-sort | tail -n 1 | tr '~' -
 }
 
-# Fails if the oldest kubelet would skip a minor version. The preview checks only the version recorded in the stack, and
-# after an unfinished upgrade some nodes may be older than that.
+# Fails if the upgrade would make a kubelet skip a minor version. The preview checks this too, but only against the
+# version recorded in the stack. After an unfinished upgrade, some nodes may run an older version.
 refuse_skipped_minor() {
   local oldest wanted=${KUBERNETES_VERSION#*.}
   oldest=$(kubectl get nodes --selector '!pulumi-kubeadm/pool' --output jsonpath='{range .items[*]}{.status.nodeInfo.kubeletVersion}{"\n"}{end}' |
@@ -71,8 +71,8 @@ refuse_skipped_minor() {
       "set kubernetesVersion to a release of 1.$((oldest + 1)), and run \`pulumi up\` without --target"
 }
 
-# Whether any kubelet differs from KUBERNETES_VERSION. The script may run without an upgrade: Pulumi also reruns it when
-# only the SSH connection changes, for example after the load balancer is replaced.
+# Whether any kubelet runs a version other than KUBERNETES_VERSION. The script may run without an upgrade: Pulumi also
+# reruns it when only the SSH connection changes, for example after the load balancer is replaced.
 is_upgrade() {
   local versions
   versions=$(kubectl get nodes --output jsonpath='{range .items[*]}{.status.nodeInfo.kubeletVersion}{"\n"}{end}') || return 0
@@ -83,8 +83,8 @@ all_are_ready() {
   kubectl get nodes --no-headers | awk '$2 !~ /^Ready/ {print $1, $2; seen = 1} END {exit seen}'
 }
 
-# Fails if an etcd member is older than ETCD_MINIMUM. etcd supports an upgrade to the next minor version only from that
-# patch release or a later one.
+# Fails if an etcd member runs a version below ETCD_MINIMUM, the oldest patch release from which etcd can be upgraded to
+# the next minor version.
 etcd_is_new_enough() {
   local oldest
   oldest=$(members_are_at_least "$ETCD_MINIMUM") ||

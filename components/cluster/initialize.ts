@@ -46,7 +46,7 @@ export function initialize(args: PhaseArgs, removalMarker: pulumi.Resource): Ini
     const nodes = [...controlPlanes, ...pools.flatMap(({ workers }) => workers)];
     const [first] = controlPlanes;
     if (first === undefined) {
-        throw new pulumi.ResourceError("the platform returned no machines", parent);
+        throw new pulumi.ResourceError("the cluster has no control plane machines", parent);
     }
     const sent =
         etcd === undefined
@@ -86,7 +86,7 @@ function workerPools(args: PhaseArgs): WorkerPool[] {
         });
 }
 
-/** Returns the record of when this machine was allowed to join the cluster. A new machine gets the current time. */
+/** Returns the saved record of the machine's admission to the cluster. For a new machine, creates one dated `now`. */
 export function admissionOfMachine(
     machine: Machine,
     { admissions, now, keyVersion }: ClusterArgs,

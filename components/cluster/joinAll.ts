@@ -6,9 +6,9 @@ import type { PhaseArgs } from "./clusterArgs";
 import type { Initialized } from "./initialize";
 import { logJoinProgress } from "./joinProgress";
 
-/** The resources to wait for before a node joins or is updated. */
+/** The Pulumi resources that must be complete before a node can join the cluster or be updated. */
 export interface JoinOrder extends Omit<JoinArgs, "settlesAfter"> {
-    /** The resources to wait for before using kubectl. The resources in `dependsOn` already wait for them. */
+    /** The resources to wait for before using kubectl. Waiting for `dependsOn` implies waiting for these too. */
     readonly clusterSteps: readonly pulumi.Resource[];
     /** The pre-upgrade checks. No node is disrupted until they have passed and external etcd has been updated. */
     readonly gate: pulumi.Resource;
@@ -40,7 +40,7 @@ export function joinAll(
         return node.join({ removalMarker, dependsOn: [...clusterSteps, ...dependsOn], settlesAfter });
     });
     const members = controlPlanes.flatMap(({ member }) => member ?? []);
-    // Install admit.sh even if no workers are configured: this script also removes nodes, including the last worker.
+    // Install admit.sh even if no workers are configured, because it is also needed to remove the last worker.
     const stored = storeAdmit(`${name}-worker-scripts`, context, { parent });
     const beforeWorkers = [...dependsOn, stored, context.admin.resource];
     const rollouts = pools.map((pool) =>

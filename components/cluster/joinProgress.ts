@@ -3,8 +3,8 @@ const minNodes = 10;
 const maxLines = 20;
 
 /**
- * Logs how many new nodes have joined, and finally names those that failed. `joins` maps each node to whether it
- * joined.
+ * Logs a running count of the new nodes that have joined. At the end, lists the nodes that failed to join. `joins` maps
+ * each node name to whether the join succeeded.
  */
 export async function logJoinProgress(
     joins: ReadonlyMap<string, Promise<boolean>>,

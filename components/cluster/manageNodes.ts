@@ -31,8 +31,8 @@ export function manageNodes(phase: PhaseArgs, kubectl: pulumi.Resource): Managed
     const { name, parent, config, platform, context, machines, exists } = phase;
     const balancers = loadBalancers(phase);
     platform.whenBalancing?.(balancers);
-    // In an existing cluster, the `removalMarker` resource must not depend on the machines, or there would be a cycle:
-    // a replacement machine may wait for the old node's removal, which depends on the marker.
+    // Node removals depend on the `removalMarker` resource, and a replacement machine may wait for the old node's
+    // removal. So in an existing cluster, making the marker depend on the machines would create a cycle.
     const markerDependencies = exists ? [] : platform.machines.map(({ resource }) => resource);
     const marker = removalMarker(`${name}-evictions`, phase.data, markerDependencies, { parent });
     const initialized = initialize(phase, marker);

@@ -41,9 +41,9 @@ export function namedKubeconfigs(
         name,
         user: pulumi.interpolate`kubeconfig:${name}:${idOf(name, "granted").hex}`,
     }));
-    // When a kubeconfig is removed, replace the random ID in its user name instead of deleting the ID. Pulumi deletes
-    // resources only at the end of a successful update. After a failed update the old ID would remain, and adding the
-    // same name again would give the revoked certificate its access back.
+    // Each kubeconfig's user name contains a RandomId. When a kubeconfig is removed, regenerate its RandomId instead of
+    // deleting it, because Pulumi deletes resources only at the end of a successful update. If the old ID survived a
+    // failed update, re-adding the kubeconfig would restore access for the revoked certificate.
     const revoked = [...existingResources]
         .flatMap((resource) => (resource.startsWith(idPrefix) ? resource.slice(idPrefix.length) : []))
         .filter((name) => !entries.some((entry) => entry.name === name))
@@ -101,8 +101,8 @@ function issueKubeconfig(
 
 /** Generates a new private key when the user name changes, because the previous user still has the old key. */
 function newKeyFor(user: pulumi.Output<string>): pulumi.ResourceTransformation {
-    // The user name is unknown if `--target` skips a new kubeconfig. Use null then, because Pulumi accepts an unknown
-    // `replacementTrigger` only in a preview.
+    // The user name is unknown if `--target` skips a new kubeconfig. In that case use null, because Pulumi accepts an
+    // unknown `replacementTrigger` only in a preview.
     const replacementTrigger = resolveOutputs(user).then((value) =>
         pulumi.isUnknown(value) && !pulumi.runtime.isDryRun() ? null : value,
     );

@@ -18,7 +18,7 @@ export function optionalAddons(args: PhaseArgs, members: readonly pulumi.Resourc
     const builtIns = builtInAddons(config);
     const names = [...builtIns, ...userReleases.map(({ name }) => name)];
     const group = `${args.name}-addons`;
-    // Keep the component after the last addon is removed from the configuration, so that it can uninstall that addon.
+    // If the Addons component already exists, keep it even with no addons configured: it must uninstall removed addons.
     if (names.length === 0 && existingResources?.has(group) !== true) {
         return;
     }
@@ -65,8 +65,8 @@ function builtInRelease(name: BuiltInAddon, { config, platform }: PhaseArgs): Re
                 address,
                 replicas = Math.min(2, ingressCapacity(config)),
             } = config.traefik ?? traefik({});
-            // HAProxy runs a health check every second. Other load balancers take longer to notice that Traefik is
-            // stopping.
+            // A terminating Traefik pod must keep serving until the load balancer notices. HAProxy checks every second;
+            // other load balancers take longer.
             const drainSeconds = platform.loadBalancers.length > 0 ? 8 : 30;
             const settings = { image, flags, replicas, drainSeconds, hasGatewayApi: config.gatewayApi === true };
             return (

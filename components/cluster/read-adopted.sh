@@ -34,7 +34,7 @@ read_control_plane() {
     echo "encryption $(sed --quiet 's/.*name: key\([0-9]*\), secret: "\(.*\)".*/\1 \2/p' "$keys" | sort --numeric-sort | sha256sum | cut -c1-16)"
 }
 
-# ask KUBECONFIG_NAME ARGUMENT...: kubectl without a cache.
+# ask NAME ARGUMENT...: runs kubectl with the kubeconfig /etc/kubernetes/NAME.conf, without writing a cache.
 ask() {
   NO_PROXY="*" no_proxy="*" kubectl --cache-dir /dev/null --kubeconfig "/etc/kubernetes/$1.conf" --request-timeout 20s "${@:2}"
 }

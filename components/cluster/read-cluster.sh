@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Prints the ConfigMap pulumi-kubeadm-state and, if requested, the cluster's PersistentVolumes and other API paths.
-# Read-only. The last line says whether the API server answered.
+# Prints the ConfigMap pulumi-kubeadm-state and, on request, the PersistentVolumes and the responses for API_PATHS.
+# Read-only. The last line of output says whether the API server answered.
 : "${WITH_VOLUMES:?}" "${API_PATHS[@]-}"
 
 main() {

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Prints the pods and token Secrets that may still depend on the keys that are being rotated out. Read-only.
+# Lists the pods and service account token Secrets that may still use the old keys during a key rotation.
+# Read-only.
 
 main() {
   kubectl_once --namespace kube-system get configmap kube-root-ca.crt --show-managed-fields \

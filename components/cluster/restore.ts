@@ -2,8 +2,8 @@ import type * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 
 /**
- * A resource that represents the data in etcd. It is replaced whenever `pulumi up` restores a snapshot, even when
- * retrying an interrupted restore. All machines depend on this resource.
+ * A resource that represents the data in etcd. It is replaced whenever `pulumi up` restores a snapshot, including each
+ * retry of an interrupted restore. All machines depend on this resource.
  */
 export function clusterDataMarker(
     name: string,
@@ -18,10 +18,11 @@ export function clusterDataMarker(
 }
 
 /**
- * A marker resource that keeps an etcd restore from draining and removing the old nodes. The old cluster is discarded
- * anyway, and the machine that runs kubectl may be gone. During a restore, Pulumi replaces the `clusterDataMarker`
- * resource, and therefore deletes this marker before it deletes any machine. It then skips the node removal scripts,
- * because their `deletedWith` option names this marker. The marker is recreated once `machines` exist.
+ * A marker resource that makes Pulumi skip draining and removing the old nodes during an etcd restore. The old cluster
+ * is being discarded, and the machine that would run `kubectl drain` may be gone. It works as follows:
+ * 1. The restore replaces `data` (see `clusterDataMarker`), so Pulumi deletes this marker before any machine.
+ * 2. The node removal scripts have `deletedWith` set to this marker, so Pulumi does not run them.
+ * 3. Pulumi recreates the marker after it has created `machines`.
  */
 export function removalMarker(
     name: string,

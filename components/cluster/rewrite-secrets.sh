@@ -16,14 +16,14 @@ main() {
   done
 }
 
-# Converts kubectl's table of Secrets (it has no secret data) into JSON object references. Names are DNS names and need
-# no escaping.
+# Converts the table from `kubectl get secrets`, which shows no secret values, into JSON object references. Secret and
+# namespace names are valid DNS names, so they need no JSON escaping.
 references() {
   awk 'NF {printf "{\"apiVersion\": \"v1\", \"kind\": \"Secret\", \"metadata\": {\"namespace\": \"%s\", \"name\": \"%s\"}}\n", $1, $2}'
 }
 
-# rewrite REFERENCE...: rewrites these Secrets with an empty patch, which cannot overwrite a concurrent change. Ignores
-# Secrets that were deleted in the meantime.
+# rewrite REFERENCE...: re-encrypts the given Secrets by applying an empty patch. An empty patch cannot overwrite a
+# concurrent change. Ignores Secrets that were deleted in the meantime.
 rewrite() {
   local output
   output=$(printf '%s\n' "$@" | kubectl patch --filename - --type merge --patch '{}' 2>&1 >/dev/null) && return

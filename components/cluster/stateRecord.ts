@@ -12,7 +12,7 @@ const recordState = new Script("components/cluster/record-state.sh", "kubectl.sh
 
 /** One version of a stack's configuration. */
 export interface Revision {
-    /** The revision number. It increases with each `pulumi up` that changes the configuration. */
+    /** A counter that increases with each `pulumi up` that changes the stack's configuration. */
     readonly serial: number;
     readonly digest: string;
 }
@@ -36,8 +36,8 @@ export interface StateRecordArgs {
  */
 export class StateRecord extends pulumi.ComponentResource {
     /**
-     * Whether the new revision number (`serial`) was saved in the Pulumi state. False if Pulumi skipped this resource,
-     * for example because of `--target`.
+     * Whether the new revision number (`serial`) was saved in the Pulumi state. False if Pulumi skipped the
+     * StateRecord, for example because of `--target`.
      */
     readonly isCurrent: Promise<boolean>;
     /** A resource that depends on the whole cluster and is never replaced. */

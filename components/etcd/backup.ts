@@ -15,7 +15,7 @@ export function backupValues({ every, keep }: EtcdSnapshots): Readonly<Record<st
     };
 }
 
-/** The input variables of the script backup.sh on a machine without an etcd member. */
+/** The input variables for backup.sh, if the machine does not run an etcd member. */
 export const noBackup: Readonly<Record<string, Value>> = {
     SNAPSHOT_SCRIPT: "",
     SNAPSHOT_CALENDAR: "",

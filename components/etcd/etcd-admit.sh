@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Removes any stale etcd member at this machine's address, then adds the machine as a learner (a non-voting member).
-# When the Pulumi resource is deleted, removes the member as soon as etcd would keep its quorum without it.
+# When called with the argument `delete`, it waits until etcd has a quorum without the member, then removes the member.
 : "${ADDRESS:?}" "${IDENTITY:?}"
 
 main() {

@@ -55,8 +55,8 @@ update_initial_cluster() {
   write_first_start existing "${members[@]}"
 }
 
-# is_voter ID: whether the member is a voter. If it is a learner, tries to promote it, which etcd refuses until it has
-# caught up.
+# is_voter ID: whether the member is a voter. Tries to promote the member if it is a learner; etcd refuses the promotion
+# until the learner has caught up with the leader.
 is_voter() {
   etcdctl member list | grep --quiet "^$1, .*, false\$" && return
   etcdctl member promote "$1"

@@ -28,8 +28,8 @@ main() {
   clear_fetched
 }
 
-# Whether this etcd member is running or has been fully set up before. If so, changes must wait for the rolling restart
-# in etcd-settle.sh. Otherwise this script applies them immediately.
+# Whether configuration changes must wait for the rolling restart in etcd-settle.sh. They must if this etcd member is
+# running or was fully set up earlier. Otherwise this script applies them immediately.
 is_left_to_settle_step() {
   [[ -e $member_record ]] && { was_reconciled || is_active >/dev/null; }
 }

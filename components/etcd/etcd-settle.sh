@@ -37,7 +37,8 @@ changes_release() {
   [[ $(installed_release etcd) != "$(download etcd)" ]]
 }
 
-# Takes a snapshot for rollback before a version change, or before a change of settings that could damage the data.
+# Takes an etcd snapshot if the Kubernetes version or etcd's settings are about to change, in case the change damages
+# the data.
 snapshot_first() {
   if was_reconciled && [[ $(<"$version_record") != "$KUBERNETES_VERSION" ]]; then
     snapshot_before "v$KUBERNETES_VERSION" is_healthy

@@ -73,8 +73,8 @@ export interface EtcdArgs {
     /** Whether an earlier `pulumi up` has finished creating this etcd cluster. */
     readonly exists: boolean;
     /**
-     * A marker resource that is deleted when a snapshot is restored. Pulumi then skips `etcdctl member remove`, since
-     * the old etcd is discarded anyway.
+     * The `deletedWith` target of the resources that remove etcd members. Restoring a snapshot deletes this marker, so
+     * Pulumi skips `etcdctl member remove` for the etcd cluster that is being discarded.
      */
     readonly removalMarker: pulumi.Resource;
     /** The name of the Pulumi resource that copies the snapshot to the machine during a restore. */

@@ -41,8 +41,8 @@ export interface MemberCertificates {
 const pki = "/etc/etcd/pki";
 
 /**
- * Flags that the user may override: kubeadm's defaults for etcd, and `max-learners`, so that members can join in
- * parallel.
+ * Default etcd flags, which the user may override. They match kubeadm's defaults, except that `max-learners` is added
+ * to let members join in parallel.
  */
 const defaultFlags = {
     "feature-gates": "InitialCorruptCheck=true",

@@ -20,9 +20,9 @@ const placeholders: readonly (readonly [RegExp, unknown])[] = [
 ];
 
 /**
- * During a preview, replaces unknown values with placeholders in the addon arguments and in `kubeconfigs`, `rotation`
- * and `adoption`. If these values were simply omitted, the preview would show the addons as removed. Throws if an
- * unknown value has no placeholder.
+ * During a preview, replaces unknown values with placeholders. This applies to the addon arguments and to
+ * `kubeconfigs`, `rotation` and `adoption`. If these values were simply omitted, the preview would show the addons as
+ * removed. Throws if an unknown value has no placeholder.
  */
 export function knownAddonArgs(subject: string, args: Readonly<Record<string, unknown>>): Record<string, unknown> {
     const problems: string[] = [];
@@ -51,7 +51,7 @@ export function knownAddonArgs(subject: string, args: Readonly<Record<string, un
     return filled;
 }
 
-/** Refuses a secret in an argument that is stored in plain text. */
+/** Throws if an addon argument that would be stored in plain text contains a Pulumi secret. */
 export async function refuseSecretAddons(name: string, args: KubeadmClusterArgs): Promise<void> {
     const isSecret = await Promise.all(
         publicAddonKeys.map((key) => pulumi.isSecret(pulumi.output<unknown>(args[key]))),

@@ -8,7 +8,7 @@ import type { IngressEndpoint, Platform } from "../platforms/platform";
 import type { KubeadmApps } from "./args";
 
 /**
- * Builds the output `apps`: the ingress address and class names (such as the StorageClass) for applications to use.
+ * Builds the output `apps`: the ingress address, and the names of the IngressClass, GatewayClass and StorageClass.
  * Omitted if both ingress and storage are disabled.
  */
 export function appsOutput(

@@ -49,8 +49,9 @@ export interface KubeadmClusterArgs {
      */
     workerPools?: pulumi.Input<Record<string, any>>;
     /**
-     * Machines to replace: a node, an etcd member, a load balancer, `admin` or `bastion`. Adding a name replaces
-     * that machine once. This works only after the cluster's first `pulumi up` has completed.
+     * Names of machines to replace: nodes, etcd members, load balancers, or the machine that runs kubectl (`admin`
+     * or `bastion`). A machine is replaced once, when you add its name. This works only after the cluster's first
+     * `pulumi up` has completed.
      */
     replace?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -59,8 +60,8 @@ export interface KubeadmClusterArgs {
      */
     deletionProtection?: pulumi.Input<boolean>;
     /**
-     * Names of the pools, nodes, keys or other items whose data you agree to lose. Each entry allows one deletion
-     * that would otherwise be refused.
+     * Confirms changes that would otherwise be refused because they lose data. Each entry allows one deletion and
+     * names what is lost, such as a pool, a node or a private key.
      */
     confirmDeletion?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -123,7 +124,8 @@ export interface KubeadmClusterArgs {
      */
     etcdExtraArgs?: pulumi.Input<Record<string, any>>;
     /**
-     * Files that control plane flags refer to, as a map of file name to content. The contents may be secrets.
+     * Files that control plane flags refer to, as a map of file name to content. You can set the contents as
+     * Pulumi secrets.
      */
     controlPlaneFiles?: pulumi.Input<Record<string, any>>;
     /**
@@ -143,8 +145,8 @@ export interface KubeadmClusterArgs {
      */
     kubeletExtraArgs?: pulumi.Input<Record<string, any>>;
     /**
-     * Set to `external` if you install a cloud controller manager to initialize the nodes, otherwise `none`. A
-     * node keeps the value that it joined with.
+     * Set to `external` if the nodes are initialized by a cloud controller manager that you install, otherwise
+     * `none`. A change applies only to nodes that join afterwards.
      */
     cloudProvider?: pulumi.Input<string>;
     /**
@@ -227,12 +229,12 @@ export interface KubeadmClusterArgs {
      */
     storage?: pulumi.Input<string>;
     /**
-     * Unused addresses, CIDRs or ranges in the nodes' network, which MetalLB gives to Services of type
-     * LoadBalancer.
+     * Addresses, CIDRs or ranges that MetalLB assigns to Services of type LoadBalancer. They must be unused and in
+     * the nodes' network.
      */
     loadBalancerAddresses?: pulumi.Input<pulumi.Input<string>[]>;
     /**
-     * Manifests to apply in order, each with `name` and one of `url`, `file` and `yaml`.
+     * Manifests to apply in order, each with a `name` and one source: `url`, `file` or `yaml`.
      */
     manifests?: pulumi.Input<pulumi.Input<Record<string, any>>[]>;
     /**
@@ -240,7 +242,7 @@ export interface KubeadmClusterArgs {
      */
     charts?: pulumi.Input<pulumi.Input<Record<string, any>>[]>;
     /**
-     * Secret values for `charts` and `manifests`, by the name of the entry.
+     * Secret values for `charts` and `manifests`, by chart or manifest name.
      */
     addonSecrets?: pulumi.Input<Record<string, any>>;
     /**
@@ -254,7 +256,8 @@ export interface KubeadmClusterArgs {
      */
     encryptionKeyVersion?: pulumi.Input<number>;
     /**
-     * Revocable kubeconfigs by name, each with `role`, and optionally `namespaces` and `days`.
+     * Additional kubeconfigs that you can revoke, by name. Each has a `role`, and optionally `namespaces` and a
+     * lifetime in `days`.
      */
     kubeconfigs?: pulumi.Input<Record<string, any>>;
     /**
@@ -335,8 +338,8 @@ export interface KubeadmClusterArgs {
      */
     etcdSnapshotsLogin?: pulumi.Input<Record<string, any>>;
     /**
-     * The `accessKeyId` and `secretAccessKey` that this computer uses to read etcd snapshots from S3. They are
-     * never sent to a machine.
+     * The `accessKeyId` and `secretAccessKey` for downloading etcd snapshots from S3. They are used only on the
+     * computer that runs Pulumi, and are never sent to the cluster's machines.
      */
     etcdSnapshotsReadLogin?: pulumi.Input<Record<string, any>>;
     /**
@@ -349,8 +352,8 @@ export interface KubeadmClusterArgs {
      */
     restoreFrom?: pulumi.Input<string>;
     /**
-     * Base URL (`https://`, `http://` or `file://`) of a mirror that replaces all download sites. On platform
-     * `local`, `npm start` also uses the mirror for its downloads.
+     * Base URL (`https://`, `http://` or `file://`) of a mirror to use instead of the upstream download sites. On
+     * platform `local`, the setup command `npm start` also downloads from this mirror.
      */
     mirror?: pulumi.Input<string>;
     /**
@@ -370,7 +373,7 @@ export interface KubeadmClusterArgs {
      */
     hostsKey?: pulumi.Input<string>;
     /**
-     * Whether to log in to the machines in `hosts` with your SSH agent instead of `hostsKey`.
+     * Whether to authenticate with your SSH agent instead of `hostsKey` on platform `hosts`.
      */
     hostsAgent?: pulumi.Input<boolean>;
     /**

@@ -1,7 +1,7 @@
 /*
  * Keeps the `kubeconfig` output from depending on the cluster's script resources. Pulumi reruns a script by deleting
- * and recreating it. With such a dependency, Pulumi would also delete the user's Kubernetes provider and all its
- * resources.
+ * and recreating its resource. If `kubeconfig` depended on that resource, Pulumi would also delete any Kubernetes
+ * provider that uses `kubeconfig`, and everything deployed through that provider.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
@@ -13,8 +13,8 @@ export function secretDependingOnlyOn(anchor: pulumi.Resource, value: pulumi.Out
 }
 
 /**
- * Turns off `deleteBeforeReplace` for script resources. In stacks deployed by older pulumi-kubeadm releases, the user's
- * resources depend on these scripts, and would be deleted with them.
+ * Turns off `deleteBeforeReplace` for `RemoteScript` resources. In stacks deployed by older pulumi-kubeadm releases,
+ * the user's own resources depend on these scripts, so rerunning a script would otherwise delete those resources.
  */
 export const rerunWithoutDeleting: pulumi.ResourceTransformation = ({ resource, props, opts }) =>
     resource instanceof RemoteScript && opts.replaceOnChanges?.includes("stdin") === true

@@ -8,7 +8,7 @@ import { isMap } from "./values";
 export const componentType = "pulumi-kubeadm:index:KubeadmCluster";
 
 /**
- * Finds a component's last outputs and its child resources in the Pulumi state. Renaming a component or changing its
+ * Finds a KubeadmCluster's saved outputs and child resources in the Pulumi state. Renaming a component or changing its
  * parent changes its URN; such a component is found by the host keys of its machines instead.
  */
 export function findInState(

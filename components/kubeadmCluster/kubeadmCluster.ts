@@ -31,10 +31,8 @@ interface NodeFacts {
     version: string;
 }
 
-/** A node of the cluster. */
 export type KubeadmNode = NodeFacts;
 
-/** The values behind the component's public fields. */
 interface ClusterData extends Pick<
     Cluster,
     "kubeconfig" | "controlPlaneEndpoint" | "caCertificate" | "caCertHash" | "nodes" | "certificatesEnd"
@@ -58,7 +56,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     readonly caCertificate: pulumi.Output<string>;
     readonly caCertHash: pulumi.Output<string>;
     readonly nodes: pulumi.Output<NodeFacts[]>;
-    /** The earliest certificate expiry date of each control plane. */
+    /** For each control plane node, the date on which the first of its certificates expires. */
     readonly certificatesEnd: pulumi.Output<Record<string, string>>;
     /** The key that decrypts etcd snapshots in S3; empty if uploads were never enabled. Secret. */
     readonly etcdSnapshotsKey: pulumi.Output<string>;
@@ -149,7 +147,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
     }
 
     /**
-     * The hosts, SSH key and endpoint as Pulumi outputs, since their values may be unknown until the machines exist.
+     * Returns the hosts, the SSH private key and the control plane endpoint. They are Pulumi outputs because their
+     * values may be unknown until the machines exist.
      */
     private machines(config: ClusterConfig) {
         const hosts = Object.fromEntries(
@@ -173,8 +172,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 }
 
 /**
- * Builds the output `apiServer` (version and flag names), which the policy pack checks before the machines exist. The
- * output is omitted if an argument that it depends on is still unknown.
+ * Builds the output `apiServer`: the API server's version and the names of its extra flags. The Pulumi policy pack
+ * checks this output before the machines exist. It is omitted if an argument that it depends on is still unknown.
  */
 function apiServerOutput(config: ClusterConfig, args: Readonly<Record<string, unknown>>): pulumi.Inputs {
     const sources = ["kubernetesVersion", "apiServerExtraArgs", "hardened", "encryptionKeyVersion"];

@@ -15,9 +15,9 @@ export interface MachineUserDataArgs {
     /** The key for SSH logins. Pass its private key as `hostsKey`. */
     loginKey: KeyPair;
     /**
-     * The version of the generated user data. Use 2 for new machines: with it, systemd-networkd does not delete pod
-     * routes, and sshd does not block the bastion's address after failed logins. Do not change the value for existing
-     * machines, because most clouds replace a machine whose user data changes. @default 1
+     * The version of the generated user data. Use 2 for new machines. In version 2, systemd-networkd does not delete
+     * pod routes, and sshd does not block the bastion's address after failed logins. Do not change the value for
+     * existing machines, because most clouds replace a machine whose user data changes. @default 1
      */
     revision?: 1 | 2;
 }

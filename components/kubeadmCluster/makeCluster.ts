@@ -35,8 +35,8 @@ export interface ClusterRequest {
         data: pulumi.Resource,
     ) => Platform | Promise<Platform>;
     /**
-     * The `KubeadmCluster` component that contains the cluster, and the prefix of its resource names. Not set if the
-     * cluster is configured in Pulumi.<stack>.yaml instead.
+     * `parent` is the enclosing `KubeadmCluster` component, and `prefix` is prepended to resource names. Undefined if
+     * the cluster is configured in Pulumi.<stack>.yaml instead of through a component.
      */
     readonly within?: { readonly parent: pulumi.Resource; readonly prefix: string };
 }
@@ -53,8 +53,8 @@ export interface MadeCluster {
      */
     readonly keyOutput: { readonly etcdSnapshotsKey?: pulumi.Output<string> };
     /**
-     * A description of the deployed cluster, which the next `pulumi up` compares its config with. It changes only when
-     * a full `pulumi up` succeeds.
+     * A description of the deployed cluster. The next `pulumi up` uses it to detect configuration changes. It is
+     * updated only when a `pulumi up` succeeds without skipping resources.
      */
     readonly facts: pulumi.Output<unknown>;
     readonly appsOutput: ReturnType<typeof appsOutput>;
@@ -161,7 +161,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
     };
 }
 
-/** Waits for the cluster's last resource. Returns false if `--target` or `--exclude` silently skipped resources. */
+/** Waits until the cluster is deployed. Returns false if `--target` or `--exclude` silently skipped resources. */
 async function isWholeUpdate(
     record: StateRecord,
     allRan: () => Promise<boolean>,

@@ -5,7 +5,6 @@ import { type IngressBackends, ingressSections } from "./ingressSections";
 /** A control plane that the load balancer sends connections to. */
 export interface Backend {
     readonly name: string;
-    /** IP address. */
     readonly address: string;
 }
 
@@ -35,8 +34,8 @@ const globalLines = [
 const healthLines = `monitor-uri ${haproxyHealthPath}
 monitor fail if { nbsrv(control-planes) lt 1 }`;
 
-// Drain an API server that is shutting down: it gets no new connections and finishes its requests. Any other failed
-// check marks it down.
+// Makes HAProxy drain an API server that is shutting down: the server gets no new connections but finishes its
+// requests. If the health check fails for any other reason, HAProxy marks the server as down.
 const drainLine = 'http-check expect error-status L7OKC ! string "[-]shutdown failed"';
 
 /**

@@ -11,8 +11,8 @@ export interface IngressBackends {
 export function ingressSections({ nodes, maxConnections }: IngressBackends): string {
     // Reasons for the settings below:
     // - The idle timeouts are just above Traefik's 180 s, so that Traefik closes idle connections cleanly.
-    // - After a reload all nodes count as up until their first check, so a connection may need many retries.
-    // - A server that is marked down keeps its connections, because a terminating pod finishes its requests.
+    // - `retries` is high because, after a reload, HAProxy tries even nodes without Traefik until it has checked them.
+    // - Connections to a node that is marked down stay open, so that a terminating Traefik pod can finish its requests.
     const section = (scheme: "http" | "https", health: (name: string) => string): string => `
 listen ingress-${scheme}
     bind *:${ingressPorts[scheme]}

@@ -11,7 +11,7 @@ const installHaproxy = new Script("components/loadBalancer/install-haproxy.sh", 
 export interface LoadBalancerArgs {
     readonly machine: Machine;
     readonly controlPlanes: readonly Machine[];
-    /** The cluster's CA certificate as PEM. Health checks accept only API servers whose certificate it signed. */
+    /** The cluster's CA certificate as PEM. HAProxy's health checks use it to verify the API servers' certificates. */
     readonly caCertificate: pulumi.Input<string>;
     /** Extra lines for haproxy.cfg. */
     readonly settings: HaproxySettings;

@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
 
-/** The trust settings that `openssl x509 -addtrust serverAuth` appends to a certificate, in DER. */
+/** The DER-encoded trust settings that `openssl x509 -addtrust serverAuth` appends to a certificate. */
 const trustedForServers = Buffer.from("300c300a06082b06010505070301", "hex");
 
 /** Marks the intermediate CAs in a PEM bundle as trusted, so that HAProxy does not need the root CA as well. */

@@ -8,14 +8,14 @@ export interface Downloads {
     /** Whether `mirror` is a file:// folder that stays mounted on the machine, so that its files need not be copied. */
     readonly mirrorStays: boolean;
     /**
-     * One line per file: name, architecture, URL path, SHA-256 ("-" if none is pinned), and the path of the publisher's
-     * checksum file.
+     * The files that machines can download. Each entry has five fields: name, architecture, URL path, SHA-256 ("-" if
+     * none is pinned), and the path of the publisher's checksum file.
      */
     readonly downloads: readonly string[];
     readonly httpProxy?: HttpProxy | undefined;
 }
 
-/** The values that download.sh requires. */
+/** The input variables of the script download.sh. */
 export function downloadValues({ mirror, mirrorStays, downloads }: Downloads): Values {
     return { MIRROR: mirror, MIRROR_STAYS: mirrorStays, DOWNLOADS: downloads };
 }

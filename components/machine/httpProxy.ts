@@ -14,7 +14,7 @@ interface Step<Values> {
     readonly values: Values;
 }
 
-/** Makes a script download through the proxy. Returns it unchanged if there is no proxy. */
+/** Routes a script's downloads through the HTTP proxy. Returns the script unchanged if there is no proxy. */
 export function throughProxy<Values>(proxy: HttpProxy | undefined, { script, values }: Step<Values>): Step<Values> {
     return proxy === undefined
         ? { script, values }

@@ -6,20 +6,21 @@ import { Script } from "./script";
 const initialized = new Script("components/machine/initialized.sh");
 
 export interface InitRecordArgs extends Pick<RemoteScriptArgs, "script" | "values" | "limitSeconds"> {
-    /** What is initialized, for messages: "the cluster" or "etcd". */
+    /** The name that messages use for the thing being initialized: "the cluster" or "etcd". */
     readonly what: string;
-    /** The machine that runs the script. */
+    /** The machine on which the init script runs. */
     readonly machine: Machine;
     readonly admin: Machine;
     /** The resources to wait for, or "exists" if an earlier `pulumi up` already initialized the cluster or etcd. */
     readonly after: readonly pulumi.Resource[] | "exists";
-    /** Identifies the etcd snapshot that was last restored, if any. A different value runs the initialization again. */
+    /** Identifies the etcd snapshot that was last restored, if any. If it changes, the init script runs again. */
     readonly origin?: string;
 }
 
 /**
- * Declares the resource that initializes the cluster or etcd exactly once. In later runs of `pulumi up` it no longer
- * depends on the machines. That avoids a dependency cycle, since a replacement machine may wait for the other machines.
+ * Declares the resource that initializes the cluster or etcd exactly once. After initialization, the resource drops its
+ * dependencies on the machines. Keeping them could create a dependency cycle, since a replacement machine may wait for
+ * the other machines.
  */
 export function initRecord(
     name: string,
@@ -39,7 +40,7 @@ export function initRecord(
         },
         pulumi.mergeOptions(opts, {
             dependsOn: exists ? [] : [...after],
-            // Changing or replacing the first machine must not run the initialization again.
+            // Do not initialize again when the machine that ran the init script is changed or replaced.
             ignoreChanges: ["connection", "create", "update", "stdin"],
         }),
     );

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Replaces the init script once the cluster exists, so that the cluster is never initialized twice.
-# Pulumi runs it only if the init resource was lost from the state, and it then fails with an explanation.
+# Runs instead of the init script once the cluster exists, so that the cluster is never initialized twice.
+# Pulumi runs it only if the resource that initialized the cluster is missing from the state. It always fails, with an
+# explanation.
 
 main() {
   phase "checking whether the Pulumi state records the cluster's initialization"

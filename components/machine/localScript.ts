@@ -12,21 +12,24 @@ export interface LocalScriptArgs {
      */
     readonly triggers: readonly pulumi.Input<string>[];
     /**
-     * Reruns the script, with the argument `update`, when its text or values change. Each rerun overwrites `stdout`.
+     * If set, the script reruns with the argument `update` whenever `script` or `values` changes. Each rerun overwrites
+     * `stdout`.
      */
     readonly onUpdate?: "run";
     /**
-     * If true, `delete` uses the latest script and values instead of those that the resource was created with. As a
-     * side effect, changing the script or its values clears `stdout` without running the script. @default false
+     * If true, deleting the resource uses the latest `script` and `values`, not those from its creation. As a side
+     * effect, changing `script` or `values` clears `stdout` without running the script. @default false
      */
     readonly deletesWithLatest?: boolean;
-    /** Whether a replacement is created before this resource is deleted. @default false */
+    /**
+     * Whether Pulumi, when replacing this resource, creates the new one before it deletes the old one. @default false
+     */
     readonly surges?: boolean;
 }
 
 /**
- * A script that runs on the user's computer, with the argument `create` or `delete`. Unless `onUpdate` is set, only
- * a changed trigger runs it again, so `stdout` stays valid for the lifetime of the resource.
+ * A resource that runs a script on the user's computer, passing `create` or `delete` as the argument. Unless `onUpdate`
+ * is set, the script reruns only when `triggers` changes, so `stdout` stays valid until the resource is replaced.
  */
 export class LocalScript extends local.Command {
     constructor(name: string, args: LocalScriptArgs, opts: pulumi.CustomResourceOptions) {
@@ -44,8 +47,8 @@ export class LocalScript extends local.Command {
             },
             pulumi.mergeOptions(opts, {
                 deleteBeforeReplace: args.surges !== true,
-                // Ignore changes by default, because an update would clear `stdout`. A replacement still gets the
-                // current values.
+                // Ignore changes by default, because an in-place update would clear `stdout`. When Pulumi replaces the
+                // resource, it still uses the latest inputs.
                 ignoreChanges:
                     args.deletesWithLatest === true || args.onUpdate === "run"
                         ? []

@@ -17,16 +17,16 @@ export const sshPort = 22;
 
 /** A machine that is reachable over SSH. It becomes a node when its kubelet joins the cluster. */
 export interface Machine {
-    /** The name from the configuration, known during a preview: control-plane-1, worker-3, etcd-2. */
+    /** The machine's name in the configuration, such as worker-3. It is always known, even during a preview. */
     readonly name: string;
     /** Prefix of the machine's resource names, for stacks with several clusters. @default "" */
     readonly prefix?: string;
     /**
-     * The name in Kubernetes and etcd. Set by the user, or by platforms that give each replacement machine a unique
-     * name; defaults to `name`.
+     * The machine's Node name or etcd member name; defaults to `name`. It is set by the user, or generated on platforms
+     * (such as AWS) where each replacement machine needs a unique name.
      */
     readonly nodeName?: pulumi.Output<string>;
-    /** Whether a replacement joins the cluster before this machine is removed. Otherwise this one is removed first. */
+    /** When this machine is replaced: true if the new machine joins first, false if this one is removed first. */
     readonly surges?: boolean;
     /** Whether the machine is reset and kept when it leaves the cluster. Otherwise it is deleted. */
     readonly isCleared?: boolean;
@@ -36,7 +36,7 @@ export interface Machine {
     readonly connection: Connection;
     /** IP address on the cluster's network. */
     readonly address: pulumi.Output<string>;
-    /** The second address of a node in a dual-stack cluster. */
+    /** The node's IPv6 address. Set only in a dual-stack cluster. */
     readonly ipv6Address?: pulumi.Input<string> | undefined;
     /** An ID that changes when the machine is replaced. */
     readonly identity: pulumi.Output<string>;

@@ -9,8 +9,8 @@ readonly no_connection=255
 
 main() {
   local action=${1:-} attempt status output
-  # Retry connection errors: the machine may be booting, and a delete that gave up too early would skip its cleanup.
-  # Authentication and host key errors are permanent, so they are not retried.
+  # Retry connection errors: the machine may be booting, and giving up too early during `delete` would skip the
+  # machine's cleanup. Authentication and host key errors are permanent, so they are not retried.
   for attempt in 1 2 3; do
     ((attempt == 1)) || sleep 10
     status=0
@@ -35,15 +35,15 @@ main() {
   fi
 }
 
-# is_agent_rejected OUTPUT: whether sshd answered, but the login with the user's SSH agent failed. Unlike an unreachable
-# machine, this is an error even when deleting the resource, because the machine may still be running.
+# is_agent_rejected OUTPUT: whether sshd answered, but the login with the user's SSH agent failed. The `delete` action
+# tolerates an unreachable machine but not this failure, because the machine may still be running.
 is_agent_rejected() {
   [[ -z $LOGIN_KEY ]] &&
     [[ $1 == *"Permission denied ("* || $1 == *"authentication failures"* || $1 == *"signing failed"* ]]
 }
 
-# run_remotely ACTION: runs the encoded script ($CLAIM) on the machine. It clears the ERR trap, which bash 3.2 would
-# fire even for a handled failure. So call it only in a subshell, as $(...).
+# run_remotely ACTION: runs the encoded script ($CLAIM) on the machine. Call this function only in a subshell, because
+# it clears the ERR trap (bash 3.2 would run the trap even for a handled failure).
 run_remotely() {
   trap - ERR
   on_machine "base64 --decode | gunzip | sudo --non-interactive timeout --kill-after=10 900 bash -s -- $1" \

@@ -15,8 +15,8 @@ export const overSsh = new Script("components/machine/over-ssh.sh", "ssh.sh");
 export const overSshAfterBoot = overSsh.with("await-login.sh");
 
 /**
- * Declares a resource that runs a script on a machine whenever the script's input variables change. Deleting the
- * resource runs the script with the argument `delete`, unless the machine is deleted too.
+ * Declares a resource that runs a script on a machine, and reruns it when the script's input variables change. When the
+ * resource is deleted but the machine is kept, the script runs with the argument `delete`.
  */
 export function reversibleStep(
     name: string,

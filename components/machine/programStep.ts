@@ -11,8 +11,8 @@ export interface ProgramStepArgs extends Pick<local.CommandArgs, "stdin" | "dele
     /** `run` is called again when any of these values changes. */
     readonly triggers: readonly pulumi.Input<string>[];
     /**
-     * Outputs that `run` reads. This resource is created only after they have resolved: waiting inside `run` could use
-     * up Pulumi's parallel operations, and so block the resources that produce them.
+     * The outputs that `run` reads. Pulumi creates this resource only after they have resolved. Waiting for them inside
+     * `run` could exhaust Pulumi's `--parallel` limit and block the resources that produce those outputs.
      */
     readonly reads?: unknown;
     /** The function to call when this resource is created or replaced. Its result becomes the `stdout` output. */
@@ -33,7 +33,8 @@ export class ProgramStep extends local.Command {
         // Wrap the promise in a list, which Pulumi flattens. With a bare promise, Pulumi would search every object
         // reachable from the dependencies for unknown values, which takes quadratic time in the number of workers.
         const dependsOn = [resolveOutputs(reads).then(none, none)] as unknown as pulumi.Resource[];
-        // Pulumi keeps its settings in the async context, which a socket's callbacks do not inherit.
+        // Bind the handler to the current async context, where the Pulumi SDK keeps its runtime state. Socket callbacks
+        // do not inherit that context.
         const handler = AsyncResource.bind((stop: AbortController) => whileEngineRuns(run, stop));
         super(
             name,

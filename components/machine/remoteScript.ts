@@ -23,7 +23,7 @@ export interface RemoteScriptArgs {
     readonly identity?: pulumi.Input<string>;
     /** Whether Pulumi creates the replacement for this resource before deleting the old one. */
     readonly surges?: boolean;
-    /** Skips the script when the resource is created. Use this for a script that only checks later changes. */
+    /** Skips the script when the resource is created. Use this for a check that is needed only on updates. */
     readonly onCreate?: "nothing";
     /** A resource whose replacement makes this script run again. */
     readonly follows?: pulumi.CustomResource;
@@ -34,11 +34,11 @@ export interface RemoteScriptArgs {
 }
 
 /**
- * A step: a script that runs on a machine over SSH, with sudo. The command line is constant; the script and its values,
- * including secrets, are sent on stdin.
+ * A Pulumi resource that runs a script on a machine over SSH, with sudo. The command line is constant; the script and
+ * its values, including secrets, are sent on stdin.
  */
 export class RemoteScript extends remote.Command {
-    /** The compressed script and values that this `pulumi up` should run. `stdin` may hold those of an earlier run. */
+    /** The desired script and its variables, compressed. The `stdin` output may still hold an older version. */
     private readonly desiredStdin: pulumi.Output<string>;
 
     constructor(name: string, args: RemoteScriptArgs, opts: pulumi.CustomResourceOptions) {
@@ -90,9 +90,9 @@ export class RemoteScript extends remote.Command {
 }
 
 /**
- * A resource's ID without its Pulumi dependency, for the `triggers` of a Command that lists the resource in
- * `dependsOn`. If `triggers` carried the dependency, Pulumi would delete the Command along with the resource, and a
- * preview would print all of the Command's inputs.
+ * Returns a resource's ID as an output with no dependencies. Use it in a Command's `triggers`, and list the resource in
+ * `dependsOn` separately. With the plain `id` output as a trigger, Pulumi would delete the Command along with the
+ * resource, and a preview would print all of the Command's inputs.
  */
 export function idAsTrigger({ id }: pulumi.CustomResource): pulumi.Output<string> {
     return withoutDependencies(id);

@@ -39,7 +39,8 @@ class ScriptError extends Error {
 /** Runs a script on this computer and returns its stdout. Throws with its stderr if it fails. */
 export async function runLocally(text: string, { signal, onLine }: RunOptions): Promise<string> {
     signal.throwIfAborted();
-    // A separate process group lets an abort stop ssh too. Without --norc, bash reads .bashrc if stdin is a socket.
+    // Run bash in its own process group, so that aborting the script also kills ssh. Without --norc, bash reads .bashrc
+    // if stdin is a socket.
     const child = spawn("bash", ["--norc", "-s"], { detached: true });
     const [stdout = [], stderr = []] = [child.stdout, child.stderr].map((input) => {
         const lines: string[] = [];

@@ -9,7 +9,7 @@ export type Value = string | number | boolean | readonly string[];
 /** The command that turns the output of `pack` back into a script. Both GNU and macOS base64 accept `--decode`. */
 export const unpack = "base64 --decode | gunzip";
 
-/** The folder of the parts (function libraries) that scripts in several folders include. */
+/** The folder of the shared bash helper files that any script can include. */
 const sharedParts = join("components", "machine", "parts");
 
 /**
@@ -40,7 +40,7 @@ export class Script {
         this.parts = parts;
     }
 
-    /** A copy of this script that also includes the named function libraries. */
+    /** A copy of this script that also includes the given bash helper files. */
     with(...more: readonly string[]): Script {
         return new Script(this.file, ...this.parts, ...more);
     }
@@ -70,8 +70,9 @@ export class Script {
     }
 
     /**
-     * Like `render`, but gzipped and in base64, at about a third of the size; see `unpack`. Size matters because Pulumi
-     * stores each Command resource's stdin twice, and rewrites the whole state after every resource operation.
+     * Renders the script, then gzips and base64-encodes it, which shrinks it to about a third; `unpack` reverses this.
+     * Size matters because Pulumi stores each Command resource's stdin twice, and rewrites the whole state after every
+     * resource operation.
      */
     pack(values: Readonly<Record<string, Value>>): string {
         this.check(Object.keys(values));
@@ -86,10 +87,7 @@ export function readScript(file: string): string {
     return readFileSync(join(packageRoot, file), "utf8");
 }
 
-/**
- * Finds the function library `part`. Looks first in the `parts` folder that contains `file` or is next to it, then in
- * `sharedParts`.
- */
+/** Finds the bash helper file `part`. If `file` is x/a.sh or x/parts/a.sh, looks in x/parts, then in `sharedParts`. */
 function partOf(file: string, part: string): string {
     const folder = dirname(file);
     const own = join(basename(folder) === "parts" ? folder : join(folder, "parts"), part);

@@ -32,10 +32,13 @@ require("node:net").connect(process.argv[1])
   })
   .write(process.argv[2] + "\\n");`;
 
-/** macOS limits the path of a socket to 103 bytes. */
+/** The maximum length of TMPDIR that keeps the full socket path within macOS's limit of 103 bytes. */
 const longestSocketFolder = 70;
 
-/** A Unix socket server that runs functions for `local.Command` resources. It closes when the last one is done. */
+/**
+ * A Unix socket server that runs functions for `local.Command` resources. It closes once all those resources have
+ * completed.
+ */
 export class StepServer {
     private readonly handlers = new Map<string, Handler>();
     private readonly id: pulumi.Output<string>;
@@ -89,7 +92,7 @@ export class StepServer {
                     rmSync(launcher);
                 }
             } catch {
-                // A later `pulumi up` has already deleted the file.
+                // The launcher script is already gone, because a later `pulumi up` deleted it.
             }
         };
         process.on("exit", close);

@@ -9,9 +9,9 @@ export function warningsIn(output: unknown): string[] {
 }
 
 /**
- * A Pulumi transformation that logs the warnings of scripts, whose output Pulumi otherwise shows only while they run.
- * Skips the warnings in `earlierOutputs` (from the Pulumi state), because a Command resource that is not rerun keeps
- * its old output.
+ * A Pulumi transformation that logs script warnings, so that they stay visible after the script has finished. Skips the
+ * warnings in `earlierOutputs` (from the Pulumi state), because a Command resource that is not rerun keeps its old
+ * output.
  */
 export function logStepWarnings(earlierOutputs: readonly unknown[]): pulumi.ResourceTransformation {
     const shown = new Set(earlierOutputs.flatMap(warningsIn));

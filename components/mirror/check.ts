@@ -8,8 +8,8 @@ import { architecturesOf, neededFiles, type NeededImage, neededImages, usesFolde
 import { hasImage, registryAt } from "./registry";
 
 /**
- * The result of checking the mirrors from the user's computer. Each line starts with the configuration key that it
- * concerns.
+ * The result of the mirror check, which runs on the user's computer. Each line starts with the configuration key that
+ * it concerns.
  */
 export interface Findings {
     /** One line for each missing file or image. */
@@ -43,7 +43,7 @@ async function checkFiles(config: ClusterConfig, architectures?: readonly Archit
         const lines = neededFiles(config, architectures ?? architecturesOf(config, listed)).map(async ({ path }) => {
             const answer = await request(`${mirror}/${path}`, { isHead: true });
             const line = `mirror: ${path} is missing in ${maskCredentials(mirror)}`;
-            // An S3 bucket without list permission returns 403 for a missing object.
+            // S3 returns 403 for a missing object if the caller is not allowed to list the bucket.
             if ((answer.status === 403 && !listed.includes(path)) || !isFound(answer)) {
                 return [line];
             }

@@ -2,8 +2,8 @@
 export const checksumFile = "SHA256SUMS";
 
 /**
- * Parses the output of sha256sum into checksums by path. An upstream checksum file for a single download may omit the
- * path.
+ * Parses sha256sum output into a map from path to checksum. Some upstream checksum files contain only a checksum and no
+ * path; the key is then the empty string.
  */
 export function readChecksums(text: string): Map<string, string> {
     const lines = [...text.matchAll(/^([\da-f]{64})(?: +\*?(\S+))?$/gm)];

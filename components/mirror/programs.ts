@@ -9,8 +9,9 @@ import { text } from "node:stream/consumers";
 export const secretFile = "/dev/fd/3";
 
 /**
- * Runs a program and returns its stdout. On failure, throws the error line from its stderr. The program reads `secret`
- * from `secretFile`, an unlinked file, so nothing stays on disk if the process is killed.
+ * Runs a program and returns its stdout. On failure, throws an error with the last line of stderr (or curl's error
+ * message). The program reads `secret` from `secretFile`, an unlinked file, so nothing stays on disk if the process is
+ * killed.
  */
 export function run(program: string, args: readonly string[], secret: string): Promise<string> {
     return withFolder(async (folder) => {

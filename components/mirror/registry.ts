@@ -7,7 +7,7 @@ export interface Registry {
     /** The root of the registry's API, such as `https://harbor.example.com/v2/k8s`. */
     readonly api: URL;
     readonly ca: string | undefined;
-    /** `user:password` in base64. Secret. */
+    /** The registry credentials, as `user:password` in base64. Do not log them. */
     readonly login: string | undefined;
 }
 
@@ -36,8 +36,8 @@ export async function hasImage(registry: Registry, image: NeededImage): Promise<
 }
 
 /**
- * Whether an image may be missing from a mirror. Besides 404, this counts access errors: for a repository that does not
- * exist yet, Quay answers 401 and Artifactory may answer 403.
+ * Whether an image appears to be missing from a mirror. Access errors are treated like a 404: for a repository that
+ * does not exist yet, Quay answers 401 and Artifactory may answer 403.
  */
 export async function mayLackImage(registry: Registry, image: NeededImage): Promise<boolean> {
     const response = await requestManifest(registry, image);
@@ -57,7 +57,7 @@ async function requestManifest(registry: Registry, image: NeededImage): Promise<
 }
 
 /**
- * The Authorization header that answers a 401 response: basic credentials, or a bearer token obtained with them.
+ * The Authorization header for retrying a request after a 401: basic credentials, or a bearer token obtained with them.
  * https://distribution.github.io/distribution/spec/auth/token/
  */
 async function authorization({ api, ca, login }: Registry, responseHeaders: string): Promise<string[]> {
@@ -73,7 +73,9 @@ async function authorization({ api, ca, login }: Registry, responseHeaders: stri
     }
     const url = new URL(realm);
     if (url.protocol !== "https:" && url.protocol !== api.protocol) {
-        throw new Error(`the registry asks for credentials at ${url.origin}, without TLS`);
+        throw new Error(
+            `the registry's token server ${url.origin} does not use TLS, so no credentials were sent to it`,
+        );
     }
     fields.delete("realm");
     fields.forEach((value, name) => {

@@ -8,8 +8,8 @@ export interface Admission {
 }
 
 /**
- * Returns the record of when this machine was allowed to join: the saved record, or a new one dated `now`. A failed
- * `pulumi up` saves nothing, so a retry gets a new time, which triggers a fresh bootstrap token.
+ * Returns `recorded` if it belongs to `machine`, otherwise a new record with the timestamp `now`. A failed `pulumi up`
+ * does not save the new record, so a retry gets a later timestamp, which makes Pulumi recreate the bootstrap token.
  */
 export function admissionOf(recorded: Admission | undefined, machine: string, now: string, keyVersion = 0): Admission {
     return recorded?.machine === machine

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Lets a machine join: removes any leftovers of a previous node with the same name, then creates a bootstrap token.
-# ADMISSION is a timestamp that makes Pulumi rerun this script, to renew the token on a retry. With `delete`, the script
-# removes the node from the cluster.
+# ADMISSION is a timestamp that makes Pulumi rerun this script, to renew the token on a retry. When called with the
+# argument `delete`, the script removes the node from the cluster.
 : "${HAS_ETCD:?}" "${ADDRESS:?}" "${IDENTITY:?}" "${TOKEN_ID:?}" "${TOKEN_SECRET:?}" "${TOKEN_MINUTES:?}" "${ADMISSION:?}"
 
 main() {

@@ -6,7 +6,7 @@ export type Settings = Readonly<Record<string, unknown>>;
 /** How kube-proxy forwards Service traffic. */
 export type ProxyMode = "nftables" | "iptables";
 
-/** Default kubelet settings: only authorized requests, limited log size, and the default seccomp profile. */
+/** The default kubelet settings. They require authorization, limit log sizes and enable seccomp by default. */
 const kubeletDefaults: Settings = {
     authentication: { anonymous: { enabled: false }, webhook: { enabled: true } },
     authorization: { mode: "Webhook" },

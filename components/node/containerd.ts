@@ -7,8 +7,8 @@ const dockerHub = "registry-1.docker.io";
 const dockerHubNames = [dockerHub, "docker.io", "index.docker.io", "registry.hub.docker.com", "hub.docker.com"];
 
 /**
- * Converts registry credentials to containerd settings (TOML, whose strings are quoted like JSON's). containerd sends
- * each login only to its own registry. containerd 2.4 will remove these settings.
+ * Converts registry credentials to containerd's TOML settings. JSON string quoting is also valid in TOML. containerd
+ * sends credentials only to the registry that they belong to. containerd 2.4 will remove these settings.
  */
 export function loginSettings(logins: RegistryLogins): string {
     const hubLogin = dockerHubNames.map((name) => logins[name]).find((login) => login !== undefined);
@@ -37,8 +37,8 @@ export function containerdValues(...settings: readonly string[]): Readonly<Recor
 }
 
 /**
- * containerd's proxy variables as a systemd EnvironmentFile; empty without a proxy. `direct` adds hosts to NO_PROXY for
- * the CNI plugins, which inherit containerd's environment.
+ * containerd's proxy variables as a systemd EnvironmentFile; empty without a proxy. The hosts in `direct` are added to
+ * NO_PROXY, because the CNI plugins inherit containerd's environment.
  */
 export function proxyEnvironment(proxy: HttpProxy | undefined, direct: readonly string[]): string {
     return proxy === undefined

@@ -42,7 +42,7 @@ export interface NodeContext extends Downloads {
     readonly kubeProxyMode: string;
     /** kubeadm's patch files by name. */
     readonly patches: Readonly<Record<string, string>>;
-    /** Files named in the flags of control plane components, such as an audit policy, by file name. Secret. */
+    /** The files that control plane flags refer to, such as an audit policy, keyed by name. May contain secrets. */
     readonly controlPlaneFiles: Readonly<Record<string, string>>;
     /** Version of the newest encryption key for Secrets; 0 without encryption. */
     readonly encryptionKeyVersion: number;
@@ -50,14 +50,13 @@ export interface NodeContext extends Downloads {
     /** The images of the optional addons. */
     readonly addonImages: readonly string[];
     readonly allowCgroupV1: boolean;
-    /** Kernel parameters by name. */
     readonly sysctls: Sysctls;
     /** Extra containerd settings as TOML; may be empty. */
     readonly containerd: string;
     readonly registryMirrors: RegistryMirrors;
     readonly registryCas: RegistryCas;
     readonly registryLogins: RegistryLogins;
-    /** Whether the kubelet tolerates swap, so that it need not be turned off. */
+    /** Whether to leave swap enabled, because the kubelet is configured to tolerate it. */
     readonly keepSwap: boolean;
     /** The resolv.conf file that the kubelet uses for pods; empty to let kubeadm choose. */
     readonly resolvConf: string;
@@ -107,7 +106,7 @@ export type JoiningContext = Omit<NodeContext, "admin" | "adminKubeconfig" | "or
 export interface NodeArgs extends JoiningArgs {
     readonly machine: Machine;
     readonly labels: Readonly<Record<string, string>>;
-    /** The date on which the node's certificates were last found to need renewal; empty if never. */
+    /** The date of the node's latest certificate renewal: today if one is due, empty if there has been none. */
     readonly renewal: string;
     readonly admission: pulumi.Output<Admission>;
     readonly context: NodeContext;

@@ -1,6 +1,6 @@
 /*
- * Exposes node settings as inputs of Pulumi components, so that previews, reviewers and policies can read them. They
- * cannot be read from the Command resources that apply them, whose inputs are secret. Pulumi prints all inputs of a
+ * Exposes node settings as inputs of Pulumi components, so that previews, reviewers and policies can read them. The
+ * Command resources that apply the settings have secret inputs, which Pulumi hides. Pulumi prints all inputs of a
  * changed component, so each long YAML document, such as the ClusterConfiguration, gets its own component.
  */
 import * as pulumi from "@pulumi/pulumi";
@@ -49,7 +49,10 @@ export function describeControlPlane(args: NodeArgs): pulumi.Inputs {
     return { role, address: machine.address, labels, taints, ...machineSettings(args), nodeConfiguration };
 }
 
-/** The settings of a worker pool, as inputs for its Pulumi component. `nodes` lists only workers with overrides. */
+/**
+ * The settings of a worker pool, as inputs for its Pulumi component. The result's `nodes` field lists only workers that
+ * have their own labels, taints or kubelet flags.
+ */
 export function describePool(pool: Pool, config: ClusterConfig, context: NodeContext): pulumi.Inputs {
     const { role, labels, taints, kubelet, containerd, maxUnavailable } = pool;
     const nodes = pool.nodes.map((name) => {

@@ -60,7 +60,7 @@ function mergeFlags(user: ExtraArgs, platform: ExtraArgs): ExtraArgs {
     return { ...user, ...platform, ...(labels.length === 0 ? {} : { "node-labels": labels.join(",") }) };
 }
 
-/** The kubelet flags that come from the platform, the credential provider and the machine. */
+/** Merges the platform's kubelet flags, the image credential provider flags, and flags specific to this machine. */
 function kubeletArgsOf(
     machine: Pick<Machine, "address" | "ipv6Address" | "kubeletArgs">,
     { kubeletArgs, credentialProvider }: JoiningContext,

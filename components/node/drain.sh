@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Drains a node before its kubelet or containerd is upgraded. If the upgrade was reverted, uncordons the node instead.
+# Drains a node before its kubelet or containerd is upgraded.
+# If no drain is needed, for example because the user reverted the version change, uncordons the node instead.
 : "${KUBERNETES_VERSION:?}" "${CONTAINERD_VERSION:?}" "${drained_mark:?}"
 
 readonly reason=$KUBERNETES_VERSION-containerd-$CONTAINERD_VERSION

@@ -8,8 +8,9 @@ import type { NodeArgs } from "./context";
 const script = new Script("components/node/set-encryption.sh");
 
 /**
- * Declares the resource that configures Secrets encryption on a control plane. With `read` the API server can decrypt
- * with all keys; with `write` it also encrypts with the newest. Returns an empty list if encryption is off.
+ * Declares the resource that configures Secrets encryption on a control plane. If `use` is "read", the API server can
+ * decrypt with all keys. If `use` is "write", it also encrypts with the newest key. Returns an empty list if encryption
+ * is off.
  */
 export function encryptionStep(
     name: string,

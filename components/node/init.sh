@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs `kubeadm init` on the first control plane of a new cluster.
-# If a snapshot is given and etcd is stacked, restores the snapshot first. With external etcd, etcd-init.sh has done
-# that.
+# If a snapshot is given and etcd is stacked, restores the snapshot first. With external etcd, etcd-init.sh has already
+# restored the snapshot.
 : "${HAS_ETCD:?}" "${ENDPOINT:?}" "${CA_CERTIFICATE:?}" "${IDENTITY:?}" "${snapshot_file:?}" "${kubectl_options[@]:?}"
 
 # Use the local API server, because the load balancer may still route to control planes whose API server is not running.
@@ -66,7 +66,7 @@ annotate_node() {
 # - all Nodes except this one and the auto scaling nodes (the deleted Nodes register again when they rejoin);
 # - the control plane pods of the deleted Nodes, which would appear to be running;
 # - the leader election leases;
-# - the ConfigMap pulumi-kubeadm-state, because the Pulumi state that ran the restore now manages the cluster.
+# - the ConfigMap pulumi-kubeadm-state, which identifies the Pulumi state that managed the cluster before the restore.
 delete_stale_nodes() {
   phase "deleting the stale Nodes of the restored snapshot"
   wait_for 60 "the API server to delete the stale Nodes" delete_stale_objects ||

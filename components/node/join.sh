@@ -5,8 +5,8 @@
 main() {
   one_at_a_time
   start_log join
-  # Keep cluster traffic off the HTTP proxy. Workers can set NO_PROXY to "*". Control planes add only the cluster's
-  # addresses, because their static pods inherit NO_PROXY.
+  # Bypass the HTTP proxy for cluster traffic. Workers set NO_PROXY to "*". Control planes add only the cluster's
+  # addresses, because kubeadm copies NO_PROXY into the static pods, which may need the proxy for other hosts.
   if declare -F keep_cluster_off_proxy >/dev/null; then
     keep_cluster_off_proxy
   else
@@ -20,7 +20,8 @@ main() {
   place_files
   phase "kubeadm join"
   (run_kubeadm join "$(preflight_flag)" || exit) &
-  # On a control plane (which has the CA key), restart the kubelet once the API server is up, to speed up the join.
+  # Only control planes have the CA key. Restart their kubelet once the local API server is up, so that the kubelet
+  # registers its Node without waiting for the next retry.
   if [[ -e /etc/kubernetes/pki/ca.key ]]; then
     wake_kubelet $!
   fi
@@ -43,8 +44,8 @@ own_node() {
     get node "$NODE" --ignore-not-found --output "$1"
 }
 
-# Cleans up in the cluster before this machine rejoins. `kubeadm reset` leaves the Node and the etcd member behind, and
-# either can block the new join.
+# Cleans up this machine's previous cluster membership before it rejoins. `kubeadm reset` leaves the Node and the etcd
+# member behind, and either can block the new join.
 leave_cluster() {
   systemctl stop kubelet
   if [[ -s /etc/kubernetes/admin.conf ]]; then
@@ -53,8 +54,8 @@ leave_cluster() {
     [[ $HAS_ETCD != true ]] || remove_member "https://$ADDRESS:2380" ||
       fail "the etcd member of an interrupted join could not be taken out" "the cluster does not answer" "bring the other control planes back first"
   elif [[ -s /etc/kubernetes/kubelet.conf ]]; then
-    # kubeadm refuses to join while a Ready Node has this name, and a kubelet may not delete its own Node. So wait for
-    # NotReady, and try the join even after a timeout.
+    # kubeadm refuses to join while a Ready Node with the same name exists, and a kubelet is not allowed to delete its
+    # own Node. So wait for the Node to become NotReady. If the wait times out, try to join anyway.
     wait_for 120 "its Node to be NotReady" own_node_is_not_ready || true
   fi
 }

@@ -61,7 +61,7 @@ export interface Discovery {
 
 const apiVersion = "kubeadm.k8s.io/v1beta4";
 
-// kubeadm needs only seconds on an idle machine. These timeouts allow for slow disks and still end a run that hangs.
+// kubeadm normally needs only seconds. These timeouts are generous to allow for slow disks.
 const timeouts = {
     controlPlaneComponentHealthCheck: "6m0s",
     discovery: "5m0s",
@@ -80,8 +80,8 @@ const unusedToken = {
     groups: ["system:bootstrappers:kubeadm:unused"],
 };
 
-// Graceful shutdown: the API server waits until the load balancer has noticed, finishes in-flight requests, then closes
-// its watches. Without the second flag it waits for the watches forever and is killed after 30 s.
+// Graceful shutdown: the API server gives the load balancer time to stop sending it traffic, finishes in-flight
+// requests, then closes its watches. Without the second flag it waits for the watches forever and is killed after 30 s.
 const gracefulShutdownFlags = { "shutdown-delay-duration": "4s", "shutdown-send-retry-after": "true" };
 
 /** kubeadm's ClusterConfiguration, as YAML. */
@@ -179,7 +179,7 @@ function nodeRegistration(args: NodeArgs): Record<string, unknown> {
     };
 }
 
-/** The kubelet flags of a node, except those that kubeadm derives from its name and taints. */
+/** The kubelet flags of a node, except those that kubeadm derives from the node's name and taints. */
 export function kubeletArgList({ address, kubeletArgs }: NodeArgs): { name: string; value: string }[] {
     return argList({ "node-ip": address, ...kubeletArgs });
 }

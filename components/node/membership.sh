@@ -79,7 +79,7 @@ node_is_ready() {
   conditions=$(node_field '{.status.conditions[?(@.type=="Ready")].status} {.status.conditions[?(@.type=="Ready")].message}')
   echo "$conditions (kubelet ${versions% *}, containerd ${versions#* })"
   [[ $versions == "$KUBERNETES_VERSION $CONTAINERD_VERSION" ]] || return 1
-  # With `cni: none`, the node stays NotReady until the user installs a CNI, so that state is accepted.
+  # With `cni: none`, accept a node that is NotReady because the user has not installed a CNI plugin yet.
   [[ $conditions == True* || ($CNI == none && $conditions == *"cni plugin not initialized"*) ]]
 }
 

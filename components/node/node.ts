@@ -43,7 +43,10 @@ export interface InitArgs {
 
 /** The Pulumi dependencies of the resources that join a machine to the cluster. */
 export interface JoinArgs {
-    /** A marker resource that a snapshot restore deletes. Pulumi then skips draining and removing the old node. */
+    /**
+     * A placeholder resource for the `deletedWith` option. Restoring an etcd snapshot deletes the placeholder, so
+     * Pulumi does not try to drain this node and remove it from the old cluster.
+     */
     readonly removalMarker: pulumi.Resource;
     /** The cluster-wide steps, such as `kubeadm init`, that must complete before the node joins. */
     readonly dependsOn: readonly pulumi.Resource[];
@@ -62,8 +65,8 @@ export class Node extends pulumi.ComponentResource {
     /** The resources that set kernel parameters; empty if none are configured. */
     private readonly sysctls: readonly pulumi.Resource[];
     /**
-     * The last two steps of a node's update: `settled` applies the configuration, and `member` waits until the node is
-     * Ready. Set by `join`.
+     * The last two scripts that run when a node is updated: `settled` applies the configuration, and `member` waits
+     * until the node is Ready. Both are undefined until `join()` is called.
      */
     settled?: RemoteScript;
     member?: RemoteScript;
@@ -124,10 +127,10 @@ export class Node extends pulumi.ComponentResource {
             { length: 22, special: false, upper: false, keepers: { machine: this.args.machine.identity } },
             { parent: this },
         ).result;
-        // With stacked etcd, prepare the machine before creating its bootstrap token: a control plane that has a token
-        // but never joins keeps the others from joining. Creating `admitted` creates the token, and deleting it drains
-        // the node. It depends on the sysctls, so that they are set before the first pod starts and reverted only after
-        // the drain.
+        // The `admitted` resource creates the bootstrap token, and drains the node when the resource is deleted.
+        // With stacked etcd, it waits for prepare.sh to succeed, because a control plane that has a token but never
+        // joins blocks the other control planes from joining.
+        // It also depends on the sysctls, so they are set before the first pod starts and reverted after the drain.
         const preparation = hasEtcd(this.args) ? [this.prepared] : [];
         const admitted = new RemoteScript(
             `${this.name}-admit`,

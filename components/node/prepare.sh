@@ -70,8 +70,8 @@ order_shutdown_delays() {
   write_file /etc/systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf 0644 "# 50-pulumi-kubeadm.conf" || true
 }
 
-# Prints the sysctls for Kubernetes. The conntrack syn_sent timeout is lowered from 120 s, so that connection attempts
-# to a Service stop going to a dead pod sooner.
+# Prints the sysctls for Kubernetes. The conntrack syn_sent timeout is lowered from 120 s to 5 s. This shortens the time
+# during which connection attempts to a Service are still sent to a dead pod.
 kernel_settings() {
   cat <<'SETTINGS'
 net.bridge.bridge-nf-call-iptables = 1

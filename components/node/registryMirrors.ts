@@ -4,8 +4,8 @@ import type { RegistryMirrors } from "../../config/values/registryMirrors";
 import type { Value } from "../machine/script";
 
 /**
- * containerd's `hosts.toml` for a registry. The mirrors are tried in this order, before the registry itself. A path in
- * a URL is used unchanged as the mirror's API root: `https://harbor.example.com/v2/proxy`.
+ * containerd's `hosts.toml` for a registry. containerd tries the mirrors in `urls` in order, then the registry itself.
+ * A URL with a path, such as `https://harbor.example.com/v2/proxy`, is used unchanged as the mirror's API root.
  * https://github.com/containerd/containerd/blob/v2.3.0/docs/hosts.md
  */
 export function hostsToml(urls: readonly string[], cas: RegistryCas = {}): string {
@@ -25,8 +25,8 @@ export function hostsToml(urls: readonly string[], cas: RegistryCas = {}): strin
 }
 
 /**
- * The input variables of the script containerd.sh that configure registry mirrors and CAs. A registry that has a CA but
- * no mirrors of its own gets the default mirrors.
+ * The registry mirror and CA variables for containerd.sh. A registry that is listed in `cas` but not in `mirrors` uses
+ * the mirrors configured for `_default`.
  */
 export function mirrorValues(mirrors: RegistryMirrors, cas: RegistryCas = {}): Readonly<Record<string, Value>> {
     const registries = Object.keys({ ...mirrors, ...cas });

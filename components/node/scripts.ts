@@ -85,13 +85,13 @@ export const settleControlPlane = settleWorker.with(
 );
 export const membership = new Script("components/node/membership.sh", "kubectl.sh", "drained.sh");
 
-/** prepare.sh for a node, with the optional function libraries that its cluster needs. */
+/** Builds prepare.sh for a node. Includes optional helper scripts only if the cluster needs them. */
 export function prepareScript({ role, context }: NodeArgs): Script {
     const script = role === "worker" ? prepareWorker : prepareControlPlane;
     return isDualStack(context.clusterConfiguration) ? script.with("ipv6.sh") : script;
 }
 
-/** The script that reconciles a running node, with the optional function libraries that its cluster needs. */
+/** The script that reconciles a running node. Includes optional helper scripts only if the cluster needs them. */
 export function settleScript({ role, context }: NodeArgs): Script {
     const script = role === "worker" ? settleWorker : settleControlPlane;
     const parts = [

@@ -56,8 +56,8 @@ install_packages() {
   apt-get --quiet --quiet --option DPkg::Lock::Timeout=300 install --yes --no-install-recommends "${missing[@]}"
 }
 
-# slowly COMMAND: runs the command and pauses if it fails, because all waiting instances share the account's AWS API
-# rate limit.
+# slowly COMMAND: runs the command, and sleeps for 10 to 15 s if it fails. Many instances may be retrying at the same
+# time, and they share the account's AWS API rate limit.
 slowly() {
   "$@" && return
   sleep $((10 + RANDOM % 6))

@@ -23,8 +23,8 @@ export function needsServingCertificate({ kubelet, context }: Pick<JoiningArgs, 
 }
 
 /**
- * The kubelet's serving certificate and key, by path below /etc/kubernetes/pki. The kubelet reloads them when they
- * change.
+ * The kubelet's serving certificate and key files. Paths are relative to /etc/kubernetes/pki. The kubelet reloads the
+ * files when they change.
  */
 export function servingFiles(serving: CertificateAndKey | undefined): pulumi.Output<Record<string, PkiFile>> {
     return pulumi.output(serving).apply((pair): Record<string, PkiFile> => {

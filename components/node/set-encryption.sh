@@ -59,8 +59,7 @@ provider() {
   fi
 }
 
-# Whether a running API server already uses the EncryptionConfiguration file. If not, it reads the file when it next
-# starts.
+# Whether this node has joined and its API server manifest refers to the EncryptionConfiguration file.
 api_server_uses_file() {
   [[ -e /etc/kubernetes/pulumi-kubeadm/member ]] &&
     grep --quiet --no-messages --fixed-strings "$FILE" /etc/kubernetes/manifests/kube-apiserver.yaml

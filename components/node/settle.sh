@@ -30,7 +30,7 @@ main() {
   record_managed_files "${own[@]}"
 }
 
-# if_included FUNCTION: calls FUNCTION if it is defined. Some function libraries are included only when needed.
+# if_included FUNCTION: calls FUNCTION if it is defined. It may come from an optional file in parts/.
 if_included() {
   if declare -F "$1" >/dev/null; then "$1"; fi
 }

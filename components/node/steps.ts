@@ -185,7 +185,7 @@ export function drainValues({ machine, context }: NodeArgs): Values {
     return { NODE: nodeNameOf(machine), POOL: machine.pool, KUBECONFIG_TEXT, ...versions(context) };
 }
 
-/** The images that a node imports from a `file://` mirror. containerd pulls all others. */
+/** The images that a node imports from a `file://` mirror instead of pulling them. Empty without such a mirror. */
 function imagesOf({ role, context }: Pick<JoiningArgs, "role" | "context">): string[] {
     if (!context.mirror.startsWith("file://")) {
         return [];

@@ -33,8 +33,9 @@ export function sysctlScripts(sysctls: Sysctls): SysctlScript[] {
 
 /**
  * Declares the resources that set kernel parameters on a machine, and revert them when `sysctls` is unset or the
- * machine leaves the cluster. Returns an empty list if there are no parameters. Nothing is reverted on a machine that
- * is being deleted: the machine may be a container, where reverting would affect all containers on the same kernel.
+ * machine leaves the cluster. Returns an empty list if there are no parameters. If Pulumi also deletes the machine
+ * itself, nothing is reverted: the machine may be a container, where reverting would affect all containers on the same
+ * kernel.
  */
 export function sysctlStep(
     name: string,
@@ -45,7 +46,7 @@ export function sysctlStep(
 ): LocalScript[] {
     const steps: LocalScript[] = [];
     for (const { suffix, script, values: own } of sysctlScripts(sysctls)) {
-        // PREPARED makes the script rerun after each run of prepare.sh, which resets some parameters to lower values.
+        // PREPARED makes the script rerun after each run of prepare.sh, which may overwrite the user's values.
         const values = { NODE: nodeNameOf(machine), ...own, PREPARED: prepared.id };
         const inOrder = pulumi.mergeOptions(opts, { dependsOn: [prepared, ...steps] });
         steps.push(reversibleStep(`${name}${suffix}`, { machine, script, values }, inOrder));

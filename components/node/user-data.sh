@@ -17,8 +17,8 @@ main() {
   systemctl start --no-block "$unit.service"
 }
 
-# Prints the systemd unit that joins the cluster. It runs at each boot until it succeeds. Type=exec lets the boot
-# continue, which avoids a deadlock: the unit itself waits for cloud-init to finish.
+# Prints the systemd unit that joins this machine to the cluster. The unit runs at each boot until it succeeds.
+# Type=exec lets the boot continue, which avoids a deadlock: the unit itself waits for cloud-init to finish.
 service() {
   cat <<UNIT
 [Unit]

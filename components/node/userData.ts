@@ -76,8 +76,8 @@ export function userData({ pool, kubelet, prepare, join, sysctls = {} }: UserDat
 }
 
 /**
- * Shell code that appends a second script to the user data. It first releases the first script's lock (descriptor 9),
- * which the second one needs.
+ * Returns shell code that runs `script` after the main user data script. The code first releases the main script's lock
+ * (file descriptor 9), because `script` takes the same lock.
  */
 function followingScript(script: string): string {
     return `exec 9>&-\nbash -s -- create <<<${quote(script)}\n`;

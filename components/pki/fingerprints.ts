@@ -7,8 +7,8 @@ import type { Rotation } from "../../config/values/rotation";
 import { trustedVersions, versioned } from "./versions";
 
 /**
- * The CA keys and other secrets that must not change, except in a key rotation. Maps the name suffix of each secret's
- * Pulumi resource to one of that resource's outputs. The output is hashed to detect changes.
+ * The CA keys and other secrets that must not change, except in a key rotation. Each entry names the resource output
+ * that is hashed to detect a change, such as `publicKeyPem` for the Pulumi resource whose name ends in `etcd-key`.
  */
 export const permanentKeys = {
     "kubernetes-key": "publicKeyPem",
@@ -18,7 +18,7 @@ export const permanentKeys = {
     "encryption-seed": "result",
 } as const;
 
-/** The names of the keys that a cluster needs in this phase of a key rotation. */
+/** The names of the keys that a cluster needs in the given phase of a key rotation. */
 export function trustedKeyNames(rotation: Rotation): string[] {
     return trustedVersions(rotation).flatMap((version) =>
         Object.keys(permanentKeys).map((key) => versioned(key, version)),
@@ -52,7 +52,10 @@ export function lostKeysProblem(names: readonly string[]): string {
     );
 }
 
-/** The fingerprint of a key. Fails if it differs from `expected`, including in a preview that would replace the key. */
+/**
+ * Returns a key's fingerprint, and fails if it differs from `expected`. A preview also fails if the update would
+ * replace the key.
+ */
 export function verifiedFingerprint(
     name: string,
     key: pulumi.Output<string>,

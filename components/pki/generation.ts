@@ -102,8 +102,8 @@ export class Generation {
     }
 
     /**
-     * Returns `secret`, but only after checking that the key named `key` still has its expected fingerprint. This keeps
-     * an accidentally regenerated key from reaching a machine.
+     * Returns `secret`, but only after checking that `covered` (a public key or the encryption seed) still has its
+     * expected fingerprint. This keeps an accidentally regenerated key from reaching a machine.
      */
     private verified(key: string, covered: pulumi.Output<string>, secret = covered): pulumi.Output<string> {
         const name = versioned(key, this.args.version);

@@ -53,9 +53,12 @@ export class Pki extends pulumi.ComponentResource {
     readonly serviceAccountKey: KeyPair;
     /** The client certificate in the user's kubeconfig. */
     readonly admin: CertificateAndKey;
-    /** Hash of the `kubernetes` CA's public key, with which a joining node verifies the cluster. */
+    /** The hash of the cluster CA's public key. A joining node uses it to verify the cluster's identity. */
     readonly caCertHash: pulumi.Output<string>;
-    /** The files that a control plane needs before kubeadm runs, by path below /etc/kubernetes/pki. Secret. */
+    /**
+     * The files that a control plane needs before kubeadm runs, keyed by path relative to /etc/kubernetes/pki. The
+     * output is a Pulumi secret.
+     */
     readonly controlPlaneFiles: pulumi.Output<Record<string, PkiFile>>;
     /** The client certificate with which this program's scripts call the API server. */
     readonly steps: CertificateAndKey;
@@ -64,11 +67,11 @@ export class Pki extends pulumi.ComponentResource {
     /** The client certificate with which this program's scripts call external etcd. */
     readonly etcdSteps?: CertificateAndKey;
     /**
-     * The seed from which the encryption keys for Secrets and etcd snapshots are derived. Secret; it is never copied to
-     * a machine.
+     * The seed from which the encryption keys for Secrets and etcd snapshots are derived. It is a Pulumi secret and is
+     * never copied to a machine.
      */
     readonly encryptionSeed: pulumi.Output<string>;
-    /** The keys that encrypt Secrets, from version 1 upwards. Secret. */
+    /** The encryption keys for Kubernetes Secrets, starting with version 1. The output is a Pulumi secret. */
     readonly encryptionKeys: pulumi.Output<string[]>;
     /** The secret seed from which workers' keys and tokens are derived. It changes when the signing CA changes. */
     readonly workerSeed: pulumi.Output<string>;
@@ -142,7 +145,8 @@ function declareGenerations(
         return new Generation(name, { version, source, expected, protect: isProtected, parent });
     };
     const signing = declare(signingVersion(rotation), protect);
-    // Do not protect the set of keys that is trusted but not used for signing: the next rotation phase may delete it.
+    // Keys that are trusted but not used for signing do not get Pulumi's `protect` option, because the next rotation
+    // phase may delete them.
     const others = trustedVersions(rotation)
         .slice(1)
         .map((version) => declare(version, false));
@@ -151,8 +155,9 @@ function declareGenerations(
 }
 
 /**
- * Saves the progress of the key rotation, if any, in the Pulumi state. In the result, `keys` holds the encryption keys
- * for Secrets, and `recorded(output)` delays an output until the progress is saved.
+ * Saves the progress of the key rotation, if any, in the Pulumi state. Returns:
+ * - `keys`: the encryption keys for Secrets;
+ * - `recorded`: a function that wraps an output, so that it resolves only after the progress is saved.
  */
 function declareHistory(
     name: string,

@@ -20,7 +20,7 @@ const signerFile = "ca-signer.crt";
 
 /**
  * Points the controller manager at a file with only the issuing CA's certificate. During a key rotation ca.crt holds
- * two certificates, and the controller manager cannot sign with such a file. This is a patch and not a flag in the
+ * two certificates, but --cluster-signing-cert-file accepts only one. This is a patch and not a flag in the
  * ClusterConfiguration, so that a joining control plane gets the flag and the file together.
  */
 export const signerPatch: Readonly<Record<string, string>> = {
@@ -33,7 +33,7 @@ export const signerPatch: Readonly<Record<string, string>> = {
     ]),
 };
 
-/** The files that a control plane needs before kubeadm runs, by path below /etc/kubernetes/pki. */
+/** The files that a control plane needs before kubeadm runs, keyed by path relative to /etc/kubernetes/pki. */
 export function controlPlaneFiles({ cas, serviceAccountKey, etcdClient }: PkiTexts): Record<string, PkiFile> {
     const ofCa = (name: AuthorityName): Record<string, PkiFile> =>
         certificateFiles(authorities[name].file, { certPem: cas[name].bundlePem, keyPem: cas[name].keyPem });

@@ -5,7 +5,7 @@ import { phases, type Rotation } from "../../config/values/rotation";
 
 export type KeyAlgorithm = NonNullable<ClusterConfig["keyAlgorithm"]>;
 
-/** The inputs for creating one set of cluster keys: the key algorithm and any user-supplied keys. Secret. */
+/** The inputs for creating one set of cluster keys: the key algorithm and any secret keys that the user supplied. */
 export interface GenerationSource {
     readonly algorithm: KeyAlgorithm;
     readonly given: GivenPki;
@@ -22,8 +22,8 @@ export interface CountedRotation extends Rotation {
 }
 
 /**
- * The latest phase change of a key rotation. It is saved in the Pulumi state before any machine is changed, so it is
- * also available after an interrupted update. Secret.
+ * Records the latest step of a key rotation from one phase to another. The record is saved as a secret in the Pulumi
+ * state before any machine is changed, so it survives an interrupted `pulumi up`.
  */
 export interface RotationRecord {
     readonly from: Rotation;
@@ -37,8 +37,8 @@ export interface RotationRecord {
 }
 
 /**
- * The key settings of each PKI version and the progress of the key rotation. Used for both the saved and the desired
- * state.
+ * The key algorithm and user-supplied keys of each PKI version, plus the progress of the key rotation. This type
+ * describes both the saved and the desired state.
  */
 export interface KeyPlan {
     readonly sources: ReadonlyMap<number, GenerationSource>;
@@ -63,8 +63,8 @@ export function signingVersion({ version, phase }: Rotation): number {
 }
 
 /**
- * The PKI version of the last finished rotation. New encryption keys are derived only from this version's random seed,
- * because reverting an unfinished rotation deletes the newer version's seed.
+ * The PKI version of the last finished key rotation. New encryption keys are derived from that version's random seed.
+ * The seed of an unfinished rotation is not safe to use, because it is deleted if the rotation is reverted.
  */
 export function finishedVersion({ version, phase }: Rotation): number {
     return phase === "finish" ? version : version - 1;

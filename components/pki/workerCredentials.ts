@@ -18,14 +18,17 @@ export interface WorkerIdentity {
     readonly machine: string;
 }
 
-/** The ID and the secret of a machine's bootstrap token, without the dot between them. */
+/** A machine's bootstrap token as "<id><secret>", rather than in kubeadm's format "<id>.<secret>". */
 export function bootstrapToken(worker: WorkerIdentity): string {
     return BigInt(`0x${derive(worker, "bootstrap token").toString("hex")}`)
         .toString(36)
         .slice(-tokenLength);
 }
 
-/** Issues a kubelet's serving certificate. The key is the same on every call, so a renewal changes only one file. */
+/**
+ * Issues a kubelet's serving certificate. A worker always gets the same private key, so a renewal changes only the
+ * certificate file.
+ */
 export async function issueKubeletCertificate(worker: WorkerIdentity, address: string, ca: Pair): Promise<Pair> {
     await import("reflect-metadata");
     const x509 = await import("@peculiar/x509");

@@ -29,8 +29,8 @@ export interface CredentialProvider {
     /** Name of the plugin's binary, as used in `downloads` and `config`. */
     readonly name: string;
     /**
-     * Where to download the plugin, one entry per architecture: "NAME ARCHITECTURE PATH SHA256 CHECKSUM_FILE". SHA256
-     * is "-" if the checksum is not pinned.
+     * The download locations of the credential provider binary, one per CPU architecture. Each entry has the format
+     * "NAME ARCHITECTURE PATH SHA256 CHECKSUM_FILE". SHA256 is "-" if the checksum is not pinned.
      */
     readonly downloads: readonly string[];
     /** A CredentialProviderConfig, as YAML. */
@@ -63,9 +63,9 @@ export interface MachineRecords {
     readonly hosts: Readonly<Record<string, number>>;
     /** How many times the user has replaced each machine with the config key `replace`. A missing entry means 0. */
     readonly generations: Readonly<Record<string, number>>;
-    /** On the `hosts` platform: the `address`, `hostKey` and `identity` that each machine was first added with. */
+    /** On platform `hosts`: each machine's original `address`, `hostKey` and `identity`, joined by spaces. */
     readonly machines?: Readonly<Record<string, string>>;
-    /** On the `hosts` platform: the machines that were already part of the cluster when it was adopted. */
+    /** On platform `hosts`, if this stack took over an existing cluster: the machines that the cluster had then. */
     readonly adopted?: readonly string[];
     /** `origin` identifies the last etcd restore. A new value recreates all machines. */
     readonly restore: { readonly origin: string };
@@ -93,11 +93,11 @@ export interface Platform {
     readonly ingress?: pulumi.Output<IngressEndpoint> | undefined;
     /** Resources that must exist before a machine can reach the control plane endpoint. */
     readonly wayToEndpoint: readonly pulumi.Resource[];
-    /** The keepalived resources that nodes must wait for before they use the virtual IP, if any. */
+    /** The Pulumi resources that set up keepalived. Nodes wait for them before using the cluster's virtual IP. */
     readonly movingEndpoint?: readonly pulumi.Resource[];
     /** The machine on which scripts run kubectl: the load balancer, the bastion, or the host named `admin`. */
     readonly admin: Machine;
-    /** Base URL of a mirror that is built into every machine of this platform. Overrides the `mirror` key. */
+    /** Base URL of the downloads that are preloaded on this platform's machines. Overrides the config key `mirror`. */
     readonly mirror?: string;
     /** Kubelet and kube-proxy settings that this platform's machines need. */
     readonly kubelet: Readonly<Record<string, unknown>>;

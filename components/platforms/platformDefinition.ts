@@ -21,20 +21,20 @@ export interface PlatformDefinition extends PlatformTraits {
      */
     readonly changes: (before: PlatformFacts, after: PlatformFacts, replaced: readonly string[]) => PlatformChanges;
     /**
-     * Assigns an IP address, as an offset into the subnet, to each node without a fixed address. Nodes listed in
-     * `before` keep their offsets.
+     * Assigns a host number (such as the 12 in 10.0.0.12) to each node that has no fixed IP address. Nodes listed in
+     * `before` keep their numbers.
      */
     readonly assignHosts: (nodes: readonly string[], before: MachineRecords["hosts"]) => MachineRecords["hosts"];
     /**
-     * Whether the required files and images are already in a directory on each machine, so that the machines download
-     * nothing. @default false
+     * Whether the machines come with all Kubernetes binaries and images on disk, and so need no downloads.
+     * @default false
      */
     readonly bringsMirror?: boolean;
-    /** The extra software that a mirror must hold for this platform. @default none */
+    /** The platform-specific images and files to include in a download mirror. @default none */
     readonly software?: (config: ClusterConfig) => PlatformSoftware;
     /**
-     * Creates the machines. They must depend on the `data` argument, a marker resource that stands for the contents of
-     * etcd and is replaced when a snapshot is restored.
+     * Creates the machines. Each must depend on `data`, a placeholder Pulumi resource that is replaced whenever an etcd
+     * snapshot is restored.
      */
     readonly create: (
         config: ClusterConfig,
@@ -48,7 +48,7 @@ export interface PlatformDefinition extends PlatformTraits {
 export interface PlatformSoftware {
     readonly architecture: Architecture;
     readonly images: readonly string[];
-    /** The extra files to download. Each string describes one file, as formatted by `downloadLines`. */
+    /** The extra files to download, each as "NAME ARCHITECTURE PATH SHA256 CHECKSUMS" (see `downloadLines`). */
     readonly downloads: readonly string[];
 }
 
@@ -61,7 +61,7 @@ export interface PlatformFacts {
     readonly machines?: Readonly<Record<string, string>>;
     /** The size of each machine that the platform creates. */
     readonly sizes?: Readonly<Record<string, string>>;
-    /** The SSH login of the machine that runs kubectl. Not set on platform `local`. */
+    /** Identifies the SSH user and host of the machine that runs kubectl. Not set on platform `local`. */
     readonly adminLogin?: string;
 }
 

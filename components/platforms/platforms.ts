@@ -7,7 +7,7 @@ import { local } from "./local/local";
 import type { MachineRecords, Platform } from "./platform";
 import type { PlatformDefinition } from "./platformDefinition";
 
-/** All platforms, by the name that selects them in the config key `platform`. */
+/** The definition of each platform, keyed by the value of the config key `platform`. */
 export const platforms: Readonly<Record<ClusterConfig["platform"], PlatformDefinition>> = { local, hosts, aws };
 
 /** The `host:port` at which nodes reach the API server; known before any resource is created. */
@@ -16,8 +16,8 @@ export function endpointForNodes(config: ClusterConfig): string {
 }
 
 /**
- * Creates the machines of the configured platform. They depend on the `data` argument, a marker resource that stands
- * for the contents of etcd and is replaced when a snapshot is restored.
+ * Creates the machines of the configured platform. Each depends on `data`, a placeholder Pulumi resource that is
+ * replaced whenever an etcd snapshot is restored.
  */
 export async function createPlatform(
     config: ClusterConfig,

@@ -36,7 +36,8 @@ refuse_existing_keepalived() {
       "remove the address from the machine's network settings, or choose a free address"
 }
 
-# Saves the desired configuration in a separate file, because the active one also lists peers that are being removed.
+# Saves the desired keepalived configuration in a separate file. The active keepalived.conf can differ from it, because
+# machines that are being removed stay listed there as VRRP peers.
 save_desired_config() {
   local interface
   interface=$(ip -4 -oneline address show to "$ADDRESS" | awk '{print $2; exit}')
@@ -60,8 +61,8 @@ install_keepalived() {
   DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=300 install --yes --quiet keepalived >/dev/null
 }
 
-# Prints the new keepalived configuration, but keeps the peers that are about to be removed. If they stopped receiving
-# VRRP packets while still running, they would take the virtual IP too.
+# Prints the new keepalived configuration, with the machines that are about to be removed still listed as VRRP peers. If
+# those machines stopped receiving VRRP packets while still running, they would also claim the virtual IP.
 with_leaving_peers() {
   local described leaving="" heading="unicast_peer {"
   described=$(<"$address_config")
@@ -83,8 +84,8 @@ address_is_held() {
   seen=$(timeout 2 bash -c "exec 3<>/dev/tcp/$VIRTUAL_ADDRESS/6443" 2>&1) || [[ $seen == *"Connection refused"* ]]
 }
 
-# Runs when Pulumi deletes this resource, and removes the keepalived setup. If the resource was only replaced by a newer
-# one, keepalived stays, and just the removed peers are dropped from its configuration.
+# Removes the keepalived setup when Pulumi deletes the resource that ran this script. If Pulumi is only replacing that
+# resource, keepalived keeps running, and machines that have left the cluster are dropped from its list of VRRP peers.
 delete_share() {
   local sum
   [[ -e $address_shares ]] || return 0

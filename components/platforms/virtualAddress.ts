@@ -14,7 +14,7 @@ const shareAddress = new Script("components/platforms/share-address.sh", "keepal
 export interface VirtualAddressArgs {
     /** The virtual IPv4 address. */
     readonly address: string;
-    /** The load balancers or control planes. One of them holds the address at a time. */
+    /** The load balancers or control planes that share the virtual IP. Only one holds it at any time. */
     readonly machines: readonly Machine[];
     /** Whether the virtual IP receives ingress traffic as well as API traffic. @default false */
     readonly hasIngress?: boolean;

@@ -14,7 +14,7 @@ export interface RolloutWorker {
 /** The progress of a pool's rollout, as stored in the ConfigMap pulumi-kubeadm-rollout. */
 export interface Progress {
     readonly records: ReadonlyMap<string, WorkerRecord>;
-    /** Saves records to the rollout ConfigMap, keyed by worker name. A null value deletes that worker's record. */
+    /** Saves workers' progress to the rollout ConfigMap, by worker name. A null value deletes that worker's entry. */
     readonly save: (changes: Readonly<Record<string, WorkerRecord | null>>) => Promise<void>;
     /** Fires when `pulumi up` ends, or when the SSH connection that holds the rollout lock is lost. */
     readonly signal: AbortSignal;
@@ -54,7 +54,7 @@ export class Rollout {
         const { signal, maxUnavailable } = this.args;
         const apply = (task: Task): Promise<void> => this.attempt(task, () => this.apply(task));
         await this.recordStart();
-        // These tasks restart no running node, so the other workers can safely continue if one fails.
+        // These tasks do not disrupt running nodes, so if one worker fails, the others can safely continue.
         await Promise.all([
             ...this.needing("add").map(apply),
             pLimit(maxUnavailable).map(this.needing("label"), apply),

@@ -12,8 +12,8 @@ export interface WorkerRecord extends Revision {
  */
 export const pending = "pending";
 /**
- * Replaces a worker's checksum in the rollout ConfigMap during an update, to show that the worker might be drained or
- * only partly reconfigured.
+ * A placeholder that is stored in the rollout ConfigMap instead of a worker's checksum while the worker is being
+ * updated. It means that the worker might be drained or only partly reconfigured.
  */
 export const disrupted = "disrupted";
 

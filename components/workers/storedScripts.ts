@@ -22,8 +22,8 @@ const joinPath = "/var/lib/pulumi-kubeadm/steps/join";
 type Call = Pick<RemoteScriptArgs, "connection" | "script" | "values">;
 
 /**
- * Stores admit.sh, which creates bootstrap tokens, on the machine that runs kubectl. The embedded kubeconfig omits the
- * client key, which is passed in each time the script runs.
+ * Saves admit.sh on the machine that runs kubectl. The script creates bootstrap tokens. It contains a kubeconfig
+ * without the client key; the key is passed in on each run.
  */
 export function storeAdmit(name: string, context: NodeContext, opts: pulumi.CustomResourceOptions): RemoteScript {
     const { admin, adminKubeconfig } = context;
@@ -46,8 +46,8 @@ export function storeAdmit(name: string, context: NodeContext, opts: pulumi.Cust
 }
 
 /**
- * Builds the command that runs the stored admit.sh. The command first waits for the script to exist, because the same
- * `pulumi up` may be replacing the machine that stores it.
+ * Builds the command that creates a worker's bootstrap token by running admit.sh. The command first waits for that file
+ * to exist, because the same `pulumi up` may be replacing the machine on which the file is saved.
  */
 export function admitCall(args: NodeArgs, token: pulumi.Output<string>): Call {
     const values = Object.entries(admitValues(args, token)).filter(([name]) => name !== "KUBECONFIG_TEXT");
@@ -73,7 +73,7 @@ export function storeJoin(args: NodeArgs): RemoteRun {
     };
 }
 
-/** Calls the stored join.sh. */
+/** Builds the command that runs join.sh, which `storeJoin` has saved on the worker. */
 export function joinCall({ machine, context }: NodeArgs, token: pulumi.Output<string>): Call {
     const DISCOVERY = discovery(context, token).apply((bootstrapToken) =>
         yamlDocument({ discovery: { bootstrapToken } }),

@@ -28,8 +28,8 @@ export interface WorkerRuntime {
 }
 
 /**
- * A worker node. Its three Pulumi Command resources (`prepare`, `admit` and `join`) run once per machine. All later
- * changes are applied by the pool's rollout.
+ * A worker node. Three Pulumi resources set up each machine once: `prepare` installs the software, `admit` creates a
+ * bootstrap token, and `join` runs `kubeadm join`. The pool's rolling update applies all later changes.
  */
 export class Worker {
     readonly prepared: ProgramStep;
@@ -52,8 +52,8 @@ export class Worker {
             {
                 server: runtime.server,
                 triggers: [machine.identity],
-                // This timestamp changes on every `pulumi up` until the machine has joined and an update has succeeded.
-                // Each change reruns `prepare`, so a failed join is retried with the current settings.
+                // This timestamp changes on every `pulumi up` until one succeeds with this machine in the cluster. Each
+                // change reruns prepare.sh, so a failed join is retried with the current settings.
                 stdin: admission.since,
                 reads: [this.identity, machine.connection, machine.address, context.endpoint],
                 run: (signal) => runtime.slots(() => this.prepare(signal)).then(() => ""),
@@ -71,7 +71,7 @@ export class Worker {
         const { identity, surges = false } = args.machine;
         const name = resourceNameOf(args.machine);
         const sysctls = sysctlStep(`${name}-sysctls`, args.machine, args.context.sysctls, prepared, { parent });
-        // Deleting this Command drains and deletes the node, so its URN must never change.
+        // Deleting this Pulumi resource drains and deletes the node, so the resource's URN must never change.
         const admitted = new RemoteScript(
             `${name}-admit`,
             { ...admitCall(args, token), identity, surges, onUpdate: "run", onDelete: "run", limitSeconds: 3000 },
@@ -85,9 +85,9 @@ export class Worker {
     }
 
     /**
-     * Labels a node as soon as it joins a running cluster, so that it can run pods evicted from the next node to be
-     * replaced. The rollout would label it only after all joins. Errors are ignored here, because the rollout runs the
-     * same script again and reports them.
+     * Labels a node as soon as it joins a running cluster, so that it can take the evicted pods when another node is
+     * drained. The pool's rollout also sets the labels, but only after all workers have joined. Errors are ignored
+     * here, because the rollout runs the same script again and reports them.
      */
     async labelIfNew(): Promise<void> {
         const { knownNodes, slots } = this.runtime;

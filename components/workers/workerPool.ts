@@ -22,7 +22,10 @@ export interface WorkerPoolArgs extends WorkerRuntime {
     readonly context: NodeContext;
 }
 
-/** The IDs of a worker's `prepare` and `join` resources. If either changes, the rollout reconfigures the worker. */
+/**
+ * The IDs of the Pulumi resources that run prepare.sh and join.sh on a worker. If either ID changes, the rollout
+ * reconfigures the worker.
+ */
 interface CommandIds {
     readonly prepare: string;
     readonly join: string;
@@ -63,8 +66,8 @@ export class WorkerPool extends pulumi.ComponentResource {
                 server: this.args.server,
                 stdin: revisions.apply((all) => formatRevisions(new Map(Object.entries(all)))),
                 // Using `ids` as an input makes the rollout wait for the workers to join. With `dependsOn`, one failed
-                // join would skip the whole rollout. The trigger is formatted like a resource ID (a name plus 8 hex
-                // digits), so that `npm run review` ignores the checksum.
+                // join would skip the whole rollout. The trigger looks like a resource ID (a name plus 8 hex digits),
+                // because `npm run review` ignores the digits of such IDs when it compares inputs.
                 triggers: [pulumi.output(ids).apply((all) => `${this.name}-rollout${checksum(all).slice(0, 8)}`)],
                 run: async (signal) => {
                     await this.rollOut(await ids, await resolveKnown(revisions), signal);
@@ -104,8 +107,8 @@ export class WorkerPool extends pulumi.ComponentResource {
 }
 
 /**
- * Waits for a worker to join, then returns the IDs of its `prepare` and `join` resources, or undefined if the join
- * failed or was skipped. In a preview, the IDs may be unknown.
+ * Waits for a worker to join, then returns the IDs of the Pulumi resources that ran prepare.sh and join.sh. Returns
+ * undefined if the join failed or was skipped. In a preview, the IDs may be unknown.
  */
 async function idsAfterJoin(worker: Worker, join: RemoteScript): Promise<CommandIds | undefined> {
     if (!pulumi.runtime.isDryRun()) {

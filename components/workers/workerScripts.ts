@@ -11,8 +11,8 @@ import { sysctlScripts } from "../node/sysctls";
 import type { Revision } from "./revisions";
 
 /**
- * Checks the machine and installs the node software. On a running node, the software is downloaded but not installed
- * yet.
+ * Checks the machine and downloads the node software. A new machine installs the software at once; a running node
+ * installs it later, when it is reconfigured.
  */
 export function prepareRun(args: NodeArgs): RemoteRun {
     const values = { ...prepareValues(args), ...podNetworkValues(args) };

@@ -10,7 +10,7 @@ export function secretInPublicKey(key: (typeof publicAddonKeys)[number]): string
     return `${key}: contains a secret, but this key's value appears in plain text in previews and the state; ${advice}`;
 }
 
-/** Checks the names and the order of `manifests` and `charts`, and their secrets. */
+/** Validates the names and dependencies of the entries in `manifests` and `charts`. Also validates `addonSecrets`. */
 export function addonRules(config: ClusterConfig): string[] {
     const builtIn: readonly string[] = builtInAddons(config);
     const entries = (["manifests", "charts"] as const).flatMap((key) =>
@@ -21,7 +21,7 @@ export function addonRules(config: ClusterConfig): string[] {
     const ordered = orderedEntries(config).map(({ name }) => name);
     const problems = entries.flatMap(({ key, name, after, values }) =>
         [
-            ...(repeated(names).includes(name) ? ["another entry has this name; rename one"] : []),
+            ...(repeated(names).includes(name) ? ["another chart or manifest has this name; rename one"] : []),
             ...(builtIn.includes(name) || (name === "cilium" && config.cni === "cilium")
                 ? ["a built-in addon with this name is enabled; disable it, or rename the entry"]
                 : []),
@@ -29,11 +29,11 @@ export function addonRules(config: ClusterConfig): string[] {
                 .filter((each) => !known.includes(each))
                 .map(
                     (each) =>
-                        `after: ${each} is not an entry of charts or manifests, nor an enabled addon; ${didYouMean(each, known, `use one of ${known.join(", ")}`)}`,
+                        `after: ${each} is not the name of a chart, a manifest or an enabled addon; ${didYouMean(each, known, `use one of ${known.join(", ")}`)}`,
                 ),
             ...(ordered.includes(name)
                 ? []
-                : [`after: ${after.join(", ")} leads to a cycle; remove one of the references`]),
+                : [`after: ${after.join(", ")} leads to a dependency cycle; remove one of the dependencies`]),
             ...Object.keys(values)
                 .filter(
                     (field) =>
@@ -41,7 +41,7 @@ export function addonRules(config: ClusterConfig): string[] {
                         typeof values[field] !== "object" &&
                         !String(values[field]).includes("\n"),
                 )
-                .map((field) => `values: ${field}: dotted names work only with helm --set; nest the names instead`),
+                .map((field) => `values: ${field}: dotted names work only with helm --set; use nested maps instead`),
         ].map((problem) => `${key}: ${name}: ${problem}`),
     );
     return [...new Set(problems), ...secretRules(config, names)];

@@ -2,7 +2,7 @@ import { IPv4, IPv6 } from "ipaddr.js";
 import type { ClusterConfig } from "../clusterConfig";
 import { hostHint, isDnsSubdomain, isHost } from "../../base/names";
 
-/** Validates the endpoint, DNS domain, certificate SANs, local API port and mirror URL. */
+/** Validates the config keys that hold a host name, port or URL, such as `controlPlaneEndpoint` and `certSANs`. */
 export function addressRules(config: ClusterConfig): string[] {
     return [
         ...endpointRules(config),
@@ -32,7 +32,7 @@ export function endpointRules({ controlPlaneEndpoint: endpoint }: ClusterConfig)
     const { host, port } = endpointParts(endpoint);
     if (!isHost(host)) {
         return [
-            `controlPlaneEndpoint: "${endpoint}" is not host or host:port; ${hostHint(endpoint, "api.example.com:6443")}`,
+            `controlPlaneEndpoint: "${endpoint}" is not in the form host or host:port; ${hostHint(endpoint, "api.example.com:6443")}`,
         ];
     }
     const problem = portProblem(port) ?? loopbackProblem(host);

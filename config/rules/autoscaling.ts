@@ -18,7 +18,7 @@ function problems(key: string, { autoscaling, labels }: WorkerPool, platform: st
     return [
         ...(platform === undefined
             ? []
-            : [`${key}: autoscaling: platform ${platform} does not support autoscaling; use count`]),
+            : [`${key}: autoscaling: platform ${platform} does not support autoscaling; set a fixed count`]),
         ...(max === 0 ? [`${key}: autoscaling: max: 0 allows no instances; use 1 or more, or remove the pool`] : []),
         ...(min > max ? [`${key}: autoscaling: min ${min} is more than max ${max}`] : []),
         // Reject labels in Kubernetes' reserved domains. This includes topology labels, because each instance sets its
@@ -28,7 +28,7 @@ function problems(key: string, { autoscaling, labels }: WorkerPool, platform: st
             .map(
                 (label) =>
                     `${key}: label ${label}: a kubelet may not set this label on its own node; ` +
-                    "use a label prefix of your own, or node.kubernetes.io",
+                    "use the prefix node.kubernetes.io/ or one of your own, such as example.com/",
             ),
     ];
 }

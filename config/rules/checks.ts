@@ -4,8 +4,8 @@ import { secondsOf } from "../values/goSyntax";
 import { isList, type Json, quoted } from "../values/readers";
 
 /**
- * Validates the value of a flag or field, after its type has been checked. Returns an error message without the name,
- * or undefined if valid.
+ * Validates the value of a flag or field, after its type has been checked. Returns an error message, or undefined if
+ * the value is valid. The caller prefixes the message with the flag or field name.
  */
 export type Check = (value: Json, version: string) => string | undefined;
 
@@ -36,18 +36,15 @@ export function among(...words: readonly string[]): Check {
     return textThat((text) => words.includes(text), `is not known; use ${words.join(" or ")}`);
 }
 
-/**
- * Builds a check that accepts only names (of admission plugins, for example) that exist in the cluster's Kubernetes
- * version.
- */
+/** Builds a check that rejects a name, such as an admission plugin, if the Kubernetes version does not know it. */
 export function knownIn(list: NameList): Check {
     return eachText((text, version) => {
         const names = namesOf(list, version);
         if (names.includes(text)) {
             return undefined;
         }
-        // Suggest only names of similar length, to catch typos. Suggesting PodSecurity for PodSecurityPolicy would
-        // mislead.
+        // Suggest only names of similar length, since the aim is to catch typos. For example, PodSecurityPolicy is a
+        // removed plugin, not a typo for PodSecurity.
         const similar = names.filter((name) => Math.abs(name.length - text.length) <= 2);
         return names.length < 10
             ? `is not known; use ${names.join(" or ")}`

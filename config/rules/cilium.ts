@@ -12,7 +12,7 @@ export function ciliumRules(config: ClusterConfig): string[] {
     if (config.cni !== "cilium") {
         return (["ciliumChart", "ciliumValues", "hubbleRenewal"] as const)
             .filter((key) => config[key] !== undefined)
-            .map((key) => `${key}: has no effect with cni: ${config.cni}; set cni: cilium, or leave it out`);
+            .map((key) => `${key}: has no effect with "cni: ${config.cni}"; set "cni: cilium", or remove this key`);
     }
     const names = Object.keys(config.ciliumValues ?? {});
     return [
@@ -21,10 +21,13 @@ export function ciliumRules(config: ClusterConfig): string[] {
             .map(([name, key]) => `ciliumValues: ${name}: is derived from ${key}; leave it out`),
         ...names
             .filter((name) => name === "namespaceOverride")
-            .map((name) => `ciliumValues: ${name}: Cilium runs in kube-system; leave it out`),
+            .map((name) => `ciliumValues: ${name}: Cilium must run in kube-system; remove this value`),
         ...names
             .filter((name) => name.includes("."))
-            .map((name) => `ciliumValues: ${name}: dotted names work only with helm --set; write ${nested(name)}`),
+            .map(
+                (name) =>
+                    `ciliumValues: ${name}: dotted names work only with helm --set; to nest the keys, write ${nested(name)}`,
+            ),
     ];
 }
 

@@ -5,13 +5,14 @@ import { gatesProblem } from "./featureGates";
 type Fields = Readonly<Record<string, Json>>;
 
 /**
- * Checks that related kubelet or kube-proxy settings are consistent. Returns an error message, or false if they are.
+ * Checks that related kubelet or kube-proxy settings are consistent. Returns an error message, or false if there is no
+ * conflict.
  */
 export type Combination = (fields: FieldReader, version: string) => string | false;
 
 /**
- * Looks up settings by a dotted path, such as "kubeReserved.cpu". Later layers (a pool's settings) override earlier
- * ones (the cluster's). `read` collects the fields that were looked up.
+ * Looks up settings by a dotted path, such as "kubeReserved.cpu". `layers` holds the cluster-wide settings, followed by
+ * any pool settings that override them. Every field that is looked up is added to the set `read`.
  */
 export class FieldReader {
     readonly read = new Set<string>();
@@ -28,7 +29,7 @@ export class FieldReader {
         return typeof value === "object" ? Object.keys(value ?? {}).length > 0 : Boolean(value);
     }
 
-    /** Reads a duration field in seconds. Returns the default, `standard`, if the field is unset or zero. */
+    /** Reads a duration field and converts it to seconds. Returns `standard` if the field is unset or zero. */
     seconds(field: string, standard = 0): number {
         const value = this.value(field);
         return (typeof value === "string" ? secondsOf(value) : 0) || standard;
@@ -57,8 +58,8 @@ export class FieldReader {
 }
 
 /**
- * Runs the rules and returns their errors. Drops an error that is based on a field for which `isUncertain` is true,
- * such as a field that a command-line flag overrides.
+ * Runs the rules and returns their errors. A rule is ignored if it reads a field whose effective value is unknown
+ * (`isUncertain`), for example because a command-line flag overrides the field.
  */
 export function combinationProblems(
     rules: readonly Combination[],
@@ -74,7 +75,7 @@ export function combinationProblems(
 }
 
 /**
- * Validates `featureGates`. The cluster's and the pool's gates are checked together, since one gate can require
+ * Validates `featureGates`. A pool's gates are merged with the cluster-wide gates first, since one gate can require
  * another.
  */
 export const validGates: Combination = (fields, version) => {

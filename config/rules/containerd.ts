@@ -80,9 +80,7 @@ const own: Readonly<Record<string, string>> = {
         "is set automatically to match the kubelet; leave it out",
 };
 
-/**
- * The containerd settings that nodes depend on, by TOML path. The user may repeat these values, but not change them.
- */
+/** The containerd settings that nodes depend on, by TOML path. The user may set them only to these same values. */
 function requiredValues(version: string): Readonly<Record<string, unknown>> {
     const pause = findMinor(version)?.pauseImage;
     return {

@@ -13,7 +13,7 @@ export function controlPlaneFileRules({ controlPlaneFiles, extraVolumes }: Clust
     return [
         ...(files.length === 0 ? [] : hiding).map(
             (pod) =>
-                `extraVolumes: ${pod}: ${filesVolume} and ${filesFolder} are reserved for controlPlaneFiles; use another name and mountPath`,
+                `extraVolumes: ${pod}: the name ${filesVolume} and the path ${filesFolder} are reserved for controlPlaneFiles; use another name and mountPath`,
         ),
         ...files
             .filter((name) => !/^\w[\w.-]*$/.test(name))

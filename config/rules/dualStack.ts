@@ -30,7 +30,7 @@ export function dualStackRules(config: ClusterConfig, platform: PlatformTraits):
     return problems.length > 0 ? problems : pairProblems(config, dual);
 }
 
-/** Which of the pod and Service subnets overlap an IPv6 CIDR. Invalid subnets are skipped. */
+/** The subnets (`podSubnet`, `serviceSubnet`) that overlap the given IPv6 CIDR. Invalid subnets are skipped. */
 export function overlappingIpv6(config: ClusterConfig, cidr: string): SubnetKey[] {
     const [address, prefix] = IPv6.parseCIDR(cidr);
     return subnetKeys.filter((key) => {
@@ -62,7 +62,7 @@ function subnetProblem(config: ClusterConfig, key: SubnetKey, platform: Platform
     }
     const [address, prefix] = IPv6.parseCIDR(cidr);
     if (unusableRanges.includes(address.range())) {
-        return `"${cidr}" is a reserved range (${address.range()}); use for example ${examples[key]}`;
+        return `"${cidr}" is a reserved range (${address.range()}); use a range like ${examples[key]}`;
     }
     const network = `${IPv6.networkAddressFromCIDR(cidr).toRFC5952String()}/${prefix}`;
     if (network !== `${address.toRFC5952String()}/${prefix}`) {

@@ -2,7 +2,7 @@ import type { ClusterConfig } from "../clusterConfig";
 
 const sizes = [1, 3, 5];
 
-/** The machine names of external etcd; empty for stacked etcd. */
+/** The names of the external etcd machines (etcd-1, etcd-2, ...); empty for stacked etcd. */
 export function etcdNames({ etcd, etcdNodes }: Pick<ClusterConfig, "etcd" | "etcdNodes">): string[] {
     return etcd === "stacked" ? [] : Array.from({ length: etcdNodes }, (_, index) => `etcd-${String(index + 1)}`);
 }

@@ -14,7 +14,10 @@ import { flagValueProblem } from "./flagValues";
 import { nodeMaskProblem } from "./nodeMask";
 import { imagesIn, mountPathsIn, patchesOf } from "./patchContents";
 
-/** Flags that Kubernetes has removed. `since` is the first minor version without the flag; `instead` is the advice. */
+/**
+ * Flags that Kubernetes has removed. `since` is the first minor version without the flag, and `instead` tells the user
+ * what replaces it.
+ */
 const removedFlags: readonly { key: ExtraArgsKey; flag: RegExp; since: number; instead: string }[] = [
     {
         key: "apiServerExtraArgs",
@@ -83,7 +86,7 @@ function forbiddenFlagProblem(key: ExtraArgsKey, flag: string, version: string):
 
 function kubeletAuthorityProblem(flag: string, config: ClusterConfig): string | undefined {
     return flag === "kubelet-certificate-authority" && !areKubeletsVerifiable(config)
-        ? " would break logs and exec on kubelets whose certificates are not signed by the cluster CA; leave it out"
+        ? " would break kubectl logs and exec for kubelets whose certificates are not signed by the cluster CA; leave it out"
         : undefined;
 }
 
@@ -123,7 +126,7 @@ function fileProblem(
     const instead =
         pod === undefined
             ? "put the file on each control plane, under /etc/kubernetes/pki/etcd"
-            : `${isWritten ? "" : `add the file to controlPlaneFiles, which is mounted at ${filesFolder}, or `}mount its folder with extraVolumes: ${pod}`;
+            : `${isWritten ? "" : `add the file to controlPlaneFiles, which is mounted at ${filesFolder}, or `}mount the file's folder with extraVolumes.${pod}`;
     return unseen === undefined
         ? undefined
         : `: ${name} cannot access the host path ${unseen}, which is not mounted; ${instead}`;

@@ -23,7 +23,7 @@ export function gateFlagProblem(values: readonly string[], scope: GateScope): st
     const pairs = pairsOf(values);
     const [name, wrong] = pairs.find(([, text]) => goBoolean(text) === undefined) ?? [];
     if (name !== undefined) {
-        return `: ${name}: ${quoted(wrong ?? "")} is neither true nor false; write Name=true,Other=false`;
+        return `: ${name}: ${quoted(wrong ?? "")} is neither true nor false; use the format GateA=true,GateB=false`;
     }
     return gatesProblem(Object.fromEntries(pairs.map(([gate, text]) => [gate, goBoolean(text) === true])), scope);
 }

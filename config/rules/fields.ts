@@ -24,7 +24,7 @@ const managedKubeletFields: Readonly<Record<string, string>> = {
     healthzPort: "cannot change: kubeadm checks kubelet health on the default port; leave it out",
     kind: "is set automatically; leave it out",
     port: "cannot change: firewall rules and health checks use the default port; leave it out",
-    registerNode: "must stay true for nodes to join; leave it out",
+    registerNode: "must stay true, or nodes cannot join; leave it out",
     registerWithTaints: "cannot be set here; set controlPlaneTaints, workerTaints or the taints of a pool",
     serverTLSBootstrap:
         "makes kubelets wait for certificates that nothing approves, so logs and exec fail on every node; leave it out",
@@ -37,7 +37,7 @@ const managedKubeProxyFields: Readonly<Record<string, string>> = {
     bindAddress: "would give all nodes the same address; leave it out",
     "clientConnection.kubeconfig": "is set by kubeadm; leave it out",
     clusterCIDR: "is controlled by the key podSubnet; set that key instead",
-    hostnameOverride: "is set to the name of each node; leave it out",
+    hostnameOverride: "is set automatically to the name of each node; leave it out",
     kind: "is set automatically; leave it out",
     mode: "is controlled by the key kubeProxyMode; set that key instead",
 };
@@ -65,7 +65,7 @@ const kubeProxy: Component = {
     checks: kubeProxyChecks,
 };
 
-/** Validates the kubelet settings of the cluster and its pools: each field, and their combinations. */
+/** Validates the cluster-wide and per-pool kubelet settings. Reports invalid fields and conflicts between fields. */
 export function kubeletRules(config: ClusterConfig): string[] {
     const version = config.kubernetesVersion;
     const patches = patchesOf("kubeletconfiguration", config.patches).join("\n");
@@ -113,7 +113,7 @@ export function kubeProxyRules(config: ClusterConfig): string[] {
         ...(config.kubeProxyMode === "none" && config.cni === "flannel"
             ? [
                   `kubeProxyMode: none requires a pod network that implements Services, and ${config.cni} does not; ` +
-                      "remove kubeProxyMode, set cni: cilium, or set cni: none and install such a network",
+                      'remove kubeProxyMode, or set "cni: cilium", or set "cni: none" and install such a network',
               ]
             : []),
     ];
@@ -162,7 +162,7 @@ function hint(name: string, known: readonly string[], above: string): string {
         : `${above.slice(0, -1)} has ${known.join(", ")}`;
 }
 
-/** The names of the fields directly below a dotted prefix. */
+/** The names of the direct child fields of `above`, which is a path prefix such as "authentication.webhook.". */
 function fieldsBelow(known: ReadonlyMap<string, unknown>, above: string): string[] {
     const names = [...known.keys()].filter((field) => field.startsWith(above));
     return [...new Set(names.map((field) => field.slice(above.length).split(".")[0] ?? ""))];

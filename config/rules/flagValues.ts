@@ -4,7 +4,7 @@ import { commaSeparated, goInteger } from "../values/goSyntax";
 /** Validates a flag's values. Returns an error message without the flag name, or undefined if valid. */
 type Check = (values: readonly string[]) => string | undefined;
 
-/** Validators that reject flag values that the component would accept but that would break the cluster. */
+/** Some flag values are valid for the component but would break the cluster. These checks reject them. */
 const checks: Readonly<Record<ExtraArgsKey, Readonly<Record<string, Check>>>> = {
     apiServerExtraArgs: {
         "authorization-mode": modeProblem,
@@ -38,8 +38,8 @@ function modeProblem(values: readonly string[]): string | undefined {
 }
 
 /**
- * The admission plugin that kubeadm enables. A user's `enable-admission-plugins` overrides kubeadm's, so it must list
- * this plugin too.
+ * The admission plugin that kubeadm enables. Setting `enable-admission-plugins` replaces kubeadm's list, so the user's
+ * list must include this plugin.
  */
 const nodeRestriction = "NodeRestriction";
 
@@ -55,7 +55,7 @@ function disabledProblem(values: readonly string[]): string | undefined {
     const needed = commaSeparated(values).filter((plugin) => [nodeRestriction, "ServiceAccount"].includes(plugin));
     return needed.length === 0
         ? undefined
-        : `: ${needed.join(" and ")} must stay enabled, or kubelets would be unrestricted or pods would get no tokens; do not list required plugins in this flag`;
+        : `: ${needed.join(" and ")} must stay enabled; the cluster needs NodeRestriction to limit kubelets and ServiceAccount to give pods tokens, so do not list either in this flag`;
 }
 
 /** kubeadm's value of `--controllers`. It names bootstrapsigner and tokencleaner because "*" does not enable them. */
@@ -83,7 +83,7 @@ function controllersProblem(values: readonly string[]): string | undefined {
     return missing.length === 0
         ? undefined
         : `: "${given.join(",")}" disables ${missing.join(", ")}, which the cluster needs; ` +
-              `write ${kubeadmControllers.join(",")} followed by the controllers to disable, each prefixed with a dash`;
+              `start the list with ${kubeadmControllers.join(",")} and add -NAME for each controller to disable`;
 }
 
 function bindProblem(values: readonly string[]): string | undefined {

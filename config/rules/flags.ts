@@ -37,7 +37,7 @@ const common: Checks = {
     "tls-min-version": knownIn("tlsVersions"),
 };
 
-/** Validators that reject flag values that have the right type, but would stop the component from starting. */
+/** Some flag values have the right type but would stop the component from starting. These checks reject them. */
 const checks: Readonly<Record<FlagKey, Checks>> = {
     apiServerExtraArgs: {
         ...common,

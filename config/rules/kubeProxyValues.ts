@@ -22,7 +22,7 @@ export const kubeProxyChecks: Checks = {
     showHiddenMetricsForVersion: previousMinor,
 };
 
-/** Rules that detect conflicting settings, which would stop kube-proxy from starting in the given proxy mode. */
+/** Rules that reject combinations of settings with which kube-proxy cannot start in the given proxy mode. */
 export function kubeProxyCombinations(mode: "iptables" | "nftables"): Combination[] {
     return [
         validGates,
@@ -33,7 +33,7 @@ export function kubeProxyCombinations(mode: "iptables" | "nftables"): Combinatio
             const period = fields.seconds(`${mode}.syncPeriod`, 30);
             return (
                 (least < 0 || least > period) &&
-                `${mode}.minSyncPeriod ${least}s must be between 0s and ${mode}.syncPeriod ${period}s`
+                `${mode}.minSyncPeriod (${least}s) must be between 0s and ${mode}.syncPeriod (${period}s)`
             );
         },
     ];
@@ -50,11 +50,11 @@ function nodePortProblem(value: Json, version: string): string | undefined {
         compareVersions(version, "1.37") >= 0
             ? textThat(
                   (text) => isCidr(text) || /^(primary|localhost|all)$/.test(text),
-                  "is not a CIDR or one of the keywords primary, localhost and all",
+                  'is not a CIDR or one of the keywords "primary", "localhost" and "all"',
               )
             : textThat(
                   (text) => isCidr(text) || (text === "primary" && isList(value) && value.length === 1),
-                  "is not a CIDR; list only CIDRs, or only the keyword primary",
+                  'is not a CIDR; list only CIDRs, or only the keyword "primary"',
               );
     return check(value, version);
 }

@@ -2,7 +2,7 @@ import { quantityOf } from "../values/goSyntax";
 import { type Combination, type FieldReader, needs, validGates } from "./combinations";
 import { gateReader } from "./featureGates";
 
-/** Rules that detect conflicting settings, which would stop the kubelet from starting. */
+/** Rules that reject combinations of settings with which the kubelet cannot start. */
 export const kubeletCombinations: readonly Combination[] = [
     validGates,
     imageThresholds,
@@ -93,6 +93,6 @@ function staticCpuPolicy(fields: FieldReader): string | false {
         fields.value("cpuManagerPolicy") === "static" &&
         !fields.has("reservedSystemCPUs") &&
         !reserved.some((cpu) => typeof cpu === "string" && quantityOf(cpu) > 0) &&
-        "cpuManagerPolicy: static needs reserved CPU; set reservedSystemCPUs, or cpu in kubeReserved or systemReserved"
+        "cpuManagerPolicy: static needs reserved CPU; set reservedSystemCPUs, kubeReserved.cpu or systemReserved.cpu"
     );
 }

@@ -66,7 +66,7 @@ function clusterFlags({ dnsDomain, allowCgroupV1 }: ClusterConfig): Record<strin
         "cgroup-driver": required("systemd"),
         "client-ca-file": required("/etc/kubernetes/pki/ca.crt"),
         "cloud-provider": [
-            "is not built into the kubelet; use external, and install a cloud controller manager",
+            "is not built into the kubelet; set the flag to external, and install a cloud controller manager",
             "external",
             "",
         ],
@@ -96,7 +96,7 @@ function clusterFlags({ dnsDomain, allowCgroupV1 }: ClusterConfig): Record<strin
  * pool or of the whole cluster.
  */
 function machineFlags({ platform, hosts, nodes, awsAddons }: ClusterConfig, node?: string): Record<string, Managed> {
-    const byAws: Managed = ["conflicts with the value that platform aws sets; leave the flag out"];
+    const byAws: Managed = ["conflicts with the value that is set automatically on AWS; leave the flag out"];
     const shared: Managed = ["would give several nodes the same ID; set it per node, in nodes.NODE.kubeletExtraArgs"];
     return {
         "hostname-override": controlledBy(
@@ -104,7 +104,7 @@ function machineFlags({ platform, hosts, nodes, awsAddons }: ClusterConfig, node
             platform === "aws" ? undefined : (nodes[node ?? ""]?.name ?? node),
         ),
         "node-ip": [
-            "conflicts with the automatic value, which is the machine's address; leave the flag out",
+            "conflicts with the machine's address, which is used automatically; leave the flag out",
             hosts[node ?? ""]?.address,
         ],
         ...(node === undefined ? { "provider-id": shared } : {}),

@@ -106,7 +106,7 @@ function numberThat(isValid: (value: number) => boolean, problem: string): Check
     return (value) => (isValid(Number(value)) ? undefined : `: ${quoted(value)} ${problem}`);
 }
 
-/** Checks the names and values of a map of strings. */
+/** Builds a check for a map of strings: `checkName` validates each key, and `isValid` validates each value. */
 function entries(checkName: Check, isValid: (text: string) => boolean, problem: string): Check {
     return (map, version) =>
         firstProblem(

@@ -46,7 +46,7 @@ export function nodeRanges(config: ClusterConfig): string {
         .join(" and ");
 }
 
-/** Formats names as "first to last", or returns the only name. */
+/** Formats names as a range, such as "worker-1 to worker-3". A single name is returned unchanged. */
 export function nameRange(names: readonly string[]): string {
     return [...new Set([names.at(0) ?? "", names.at(-1) ?? ""])].join(" to ");
 }

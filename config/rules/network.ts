@@ -6,7 +6,7 @@ import type { PlatformTraits } from "../platformTraits";
 import { nodeMask, nodeMaskFlag } from "./nodeMask";
 import { autoscalingPools, poolsOf } from "../pools";
 
-/** The default of each subnet, used as the example in error messages. */
+/** The default CIDRs, which error messages show as examples. */
 export const subnetExamples = {
     podSubnet: "10.244.0.0/16",
     serviceSubnet: "10.96.0.0/12",
@@ -78,7 +78,7 @@ const sizeRules: Readonly<Record<SubnetKey, (config: ClusterConfig, platform: Pl
         return room < nodes
             ? [
                   `has room for ${room} nodes with a /${mask} each, but the cluster needs ${nodes}` +
-                      `${surging === 0 ? "" : `, ${surging} of them for surge nodes during replacements`}; ` +
+                      `${surging === 0 ? "" : `, ${surging} of them only while nodes are being replaced`}; ` +
                       `use a /${wanted} or a shorter prefix`,
               ]
             : [];
@@ -108,7 +108,7 @@ export function peakNodeCount(config: ClusterConfig, { surges }: PlatformTraits)
 export function policyRules({ cni, networkPolicies }: ClusterConfig): string[] {
     return cni === "none" && networkPolicies === "enforced"
         ? [
-              "networkPolicies: enforced requires cni: flannel or cilium; with cni: none, your own pod network enforces NetworkPolicies; set networkPolicies: none",
+              'networkPolicies: enforced cannot be combined with "cni: none", which leaves NetworkPolicies to your own pod network; set "networkPolicies: none"',
           ]
         : [];
 }
@@ -134,7 +134,7 @@ function podRules(config: ClusterConfig): string[] {
         : kubelets.flatMap(([key, { maxPods }]) =>
               typeof maxPods === "number" && maxPods > limit
                   ? [
-                        `${key}: maxPods: ${maxPods} exceeds the IP capacity of each node's /${mask} of podSubnet; ` +
+                        `${key}: maxPods: ${maxPods} exceeds the IP capacity of each node's /${mask} pod CIDR; ` +
                             `use up to ${limit}, or a lower ${nodeMaskFlag(config)} in controllerManagerExtraArgs (existing nodes keep their current pod CIDR)`,
                     ]
                   : [],
@@ -147,16 +147,16 @@ function endpointInSubnetProblems(config: ClusterConfig): string[] {
         return [];
     }
     return subnetsContaining(config, host).map(
-        (key) => `controlPlaneEndpoint: ${host} lies in ${key} ${config[key]}; use an address outside of it`,
+        (key) => `controlPlaneEndpoint: ${host} lies in ${key} ${config[key]}; use an address outside that subnet`,
     );
 }
 
-/** Which of the pod and Service subnets contain an IPv4 address. Invalid subnets are skipped. */
+/** The subnets (`podSubnet`, `serviceSubnet`) that contain the given IPv4 address. Invalid subnets are skipped. */
 export function subnetsContaining(config: ClusterConfig, address: string): SubnetKey[] {
     return overlapping(config, `${address}/32`);
 }
 
-/** Which of the pod and Service subnets overlap a CIDR. Invalid subnets are skipped. */
+/** The subnets (`podSubnet`, `serviceSubnet`) that overlap the given CIDR. Invalid subnets are skipped. */
 export function overlapping(config: ClusterConfig, cidr: string): SubnetKey[] {
     return subnetKeys
         .filter((key) => ipv4Problem(config, key) === undefined)

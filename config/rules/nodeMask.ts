@@ -54,7 +54,7 @@ export function nodeMaskProblem(flag: string, config: MaskConfig): string | unde
         return `: "${maskText(config) ?? ""}" is not a valid node mask size for podSubnet ${podSubnet}; use ${prefix} to 32`;
     }
     return flag === plainFlag && prefix > defaultMask
-        ? `: kubeadm ignores this flag, and would reject podSubnet ${podSubnet} as smaller than one node CIDR; use ${ipv4Flag}`
+        ? `: kubeadm ignores this flag, and would reject podSubnet ${podSubnet} because it is smaller than the default /24 per node; use ${ipv4Flag}`
         : undefined;
 }
 
@@ -67,7 +67,7 @@ function ipv6MaskProblem(config: MaskConfig): string | undefined {
         : undefined;
 }
 
-/** The raw value of the mask flag. If the flag is repeated, the last value wins. */
+/** The raw value of a flag such as `node-cidr-mask-size`. If the flag is repeated, the last value wins. */
 function maskText(config: MaskConfig, flag = nodeMaskFlag(config)): string | undefined {
     return [config.controllerManagerExtraArgs[flag] ?? []].flat().at(-1);
 }

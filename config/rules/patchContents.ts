@@ -11,7 +11,7 @@ export function mountPathsIn(patch: string): string[] {
     return collect(patch, /\/mountPath$/, (map) => map.get("mountPath"));
 }
 
-/** The images that a patch gives to the pod's main container. */
+/** The images that a patch sets for the pod's main container. */
 export function imagesIn(patch: string, container: string): string[] {
     return collect(patch, /\/containers\/0\/image$/, (map) =>
         map.get("name") === container ? map.get("image") : undefined,
@@ -19,8 +19,8 @@ export function imagesIn(patch: string, container: string): string[] {
 }
 
 /**
- * Collects strings from a patch. In a merge patch, `pick` extracts them from each map. In a JSON patch, they are the
- * values of the operations that match `path`.
+ * Collects string values from a patch. For a merge patch, calls `pick` on each YAML map. For a JSON patch, takes the
+ * value of each operation whose path matches `path`.
  */
 function collect(patch: string, path: RegExp, pick: (map: YAMLMap) => unknown): string[] {
     const found: unknown[] = [];

@@ -15,8 +15,8 @@ const allowedSkew: Readonly<Record<string, number>> = {
 const containers: Readonly<Record<string, string>> = { corednsdeployment: "coredns", kubeproxydaemonset: "kube-proxy" };
 
 /**
- * Rejects an image tag that does not fit the Kubernetes version. The caller prefixes the returned error with the file
- * name.
+ * Rejects a patch whose image tag is incompatible with the Kubernetes version. The caller prefixes the returned error
+ * with the patch's file name.
  */
 export function patchImageProblem(patch: { target: string; content: string }, version: string): string | undefined {
     const container = containers[patch.target] ?? patch.target;

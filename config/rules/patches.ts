@@ -51,7 +51,7 @@ function contentProblem(content: string, isJsonPatch: boolean): string | undefin
         }
         return documents.length > 0 && documents.every((document) => isMap(document.contents))
             ? undefined
-            : "has no fields to patch; provide a map of fields, or end the file name in +json for a list of JSON patch operations";
+            : "has no fields to patch; provide a map of fields, or, for a JSON patch, add +json before the file extension";
     } catch (error) {
         return `does not parse: ${messageOf(error)}`;
     }

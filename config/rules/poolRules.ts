@@ -6,7 +6,7 @@ import { didYouMean, isDnsLabel } from "../../base/names";
 import { nodeNames, poolNameOf } from "./nodes";
 import { numberedNodes, toMebibytes } from "../pools";
 
-/** Reserved pool names: nodes are named after their pool, and other machines already use these names. */
+/** Names that are not allowed in `workerPools`, because node names such as etcd-1 could clash with other machines. */
 const reservedNames = ["control-plane", "worker", "etcd", "load-balancer", "bastion"];
 /**
  * Maximum length of a pool name. A node name adds a dash and up to five digits, and must fit the 63 characters of a DNS
@@ -76,7 +76,7 @@ export function nodeListRules(config: ClusterConfig, platform: PlatformTraits): 
             .map(
                 (name) =>
                     `withoutNodes: ${name} is a control plane, and removing it would leave an even number of control planes; ` +
-                    "add the node to the replace list to get a new machine, or lower controlPlaneNodes",
+                    "lower controlPlaneNodes, or, to rebuild the node, list it under the config key replace",
             ),
         ...listProblems(config, "replace", [...etcdNames(config), ...inFront]),
         ...config.replace

@@ -34,7 +34,6 @@ export function registryCaRules({ registryCas }: ClusterConfig): string[] {
         .map((registry) => `registryCas: "${registry}" is not a host; for example harbor.example.com`);
 }
 
-/** Whether a string is a mirror URL with a valid address and port. */
 function isMirror(url: string): boolean {
     return mirrorUrl.test(url) && URL.canParse(url);
 }

@@ -16,12 +16,12 @@ export function ingressRules(config: ClusterConfig): string[] {
     if (settings === undefined) {
         return config.traefik === undefined
             ? []
-            : ["traefik: has no effect without ingress: traefik; enable ingress, or remove the traefik key"];
+            : ['traefik: has no effect without "ingress: traefik"; enable ingress, or remove the traefik key'];
     }
     const { replicas = 1, flags, maxConnections } = settings;
     const capacity = ingressCapacity(config);
     return [
-        ...(capacity === 0 ? ["ingress: traefik needs a node without taints; add a node, or remove a taint"] : []),
+        ...(capacity === 0 ? ["ingress: Traefik needs a node without taints; add a node, or remove a taint"] : []),
         ...(capacity > 0 && replicas > capacity
             ? [`traefik: replicas: ${replicas} exceeds the number of nodes without taints; use 1 to ${capacity}`]
             : []),
@@ -46,12 +46,11 @@ function haproxyProblems(
     return [
         ...(needed > total
             ? [
-                  `traefik: maxConnections: ${perPort} on each of ports 80 and 443 leaves fewer than ${apiConnections} of HAProxy's ${total} connections for the API server; lower maxConnections, or set haproxy: {global: maxconn ${needed}}`,
+                  `traefik: maxConnections: ${perPort} per port (80 and 443) leaves fewer than ${apiConnections} of HAProxy's ${total} connections for the API server; lower maxConnections, or set haproxy: {global: maxconn ${needed}}`,
               ]
             : []),
         ...taken.map(
-            (line) =>
-                `haproxy: "${line.trim()}" is already in the configuration for ingress: traefik; remove your line`,
+            (line) => `haproxy: "${line.trim()}" conflicts with a line that is generated for Traefik; remove your line`,
         ),
     ];
 }
@@ -63,7 +62,7 @@ function nodePortProblems({ apiServerExtraArgs }: ClusterConfig): string[] {
     const ports = Object.values(ingressNodePorts);
     return ports.some((port) => port < Number(first) || port > last)
         ? [
-              `ingress: traefik needs the node ports ${ports.join(", ")}, but service-node-port-range is ${range}; widen that range`,
+              `ingress: Traefik needs the node ports ${ports.join(", ")}, but service-node-port-range is ${range}; widen that range`,
           ]
         : [];
 }

@@ -16,8 +16,8 @@ export function snapshotRules({ etcdSnapshots: { every, keep } }: ClusterConfig)
 }
 
 /**
- * Checks that the settings let the machines write to the snapshot bucket, and let this computer read from it. A custom
- * S3 endpoint needs its own access key, because AWS credentials are never sent to it.
+ * Validates the S3 settings for etcd snapshots: the machines must be able to upload, and the computer that runs Pulumi
+ * must be able to download. A custom S3 endpoint needs its own access key, because it is never sent AWS credentials.
  */
 export function bucketRules(config: ClusterConfig, { hasRolesOfAws = false }: PlatformTraits): string[] {
     const { to, endpoint, region, ca } = config.etcdSnapshots;
@@ -26,7 +26,7 @@ export function bucketRules(config: ClusterConfig, { hasRolesOfAws = false }: Pl
     const rules: readonly (readonly [isBroken: boolean, problem: string])[] = [
         [
             !writes && !reads && (isOwn || region !== undefined),
-            "etcdSnapshots: endpoint or region is set, but no bucket; set etcdSnapshots.to, for example to s3://backups/prod",
+            "etcdSnapshots: endpoint or region is set, but no bucket is given; set etcdSnapshots.to (for example s3://backups/prod)",
         ],
         [
             writes && login === undefined && (isOwn || !hasRolesOfAws),
@@ -38,16 +38,16 @@ export function bucketRules(config: ClusterConfig, { hasRolesOfAws = false }: Pl
         ],
         [
             writes && !isOwn && !hasRolesOfAws && region === undefined,
-            `etcdSnapshots: ${to ?? ""} needs an AWS region or the endpoint of another S3 service; set region or endpoint`,
+            `etcdSnapshots: ${to ?? ""} needs an AWS region or the endpoint of another S3 service; set etcdSnapshots.region or etcdSnapshots.endpoint`,
         ],
         [
             ca !== undefined && endpoint?.startsWith("https:") !== true,
-            "etcdSnapshots: ca requires an https:// endpoint; add one, or remove ca",
+            "etcdSnapshots: ca requires an https:// endpoint; set etcdSnapshots.endpoint, or remove etcdSnapshots.ca",
         ],
     ];
     return rules.flatMap(([isBroken, problem]) => (isBroken ? [problem] : []));
 }
 
 function missing(key: string, use: string): string {
-    return `${key}: ${use} requires an access key; set it with npm run pulumi -- config set --secret ${key} < FILE, with {accessKeyId: ID, secretAccessKey: KEY} in FILE`;
+    return `${key}: ${use} requires an access key; set it with npm run pulumi -- config set --secret ${key} < FILE, where FILE contains {accessKeyId: ID, secretAccessKey: KEY}`;
 }

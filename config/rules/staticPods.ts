@@ -48,7 +48,7 @@ function volumeProblems(pod: StaticPod, mounts: readonly HostPathMount[]): strin
         repeated(values).map((value) => `${key} ${field} ${value} is given more than once`);
     return [
         ...mounts.flatMap(({ name, hostPath, mountPath, pathType }) => [
-            ...(isDnsLabel(name) ? [] : [`${key} "${name}" is not a DNS label; for example audit`]),
+            ...(isDnsLabel(name) ? [] : [`${key} "${name}" is not a DNS label; use a name such as audit`]),
             ...(kubeadmVolumeNames.test(name)
                 ? [`${key} ${name} is a volume name that kubeadm uses; use another name`]
                 : []),
@@ -74,7 +74,7 @@ function volumeProblems(pod: StaticPod, mounts: readonly HostPathMount[]): strin
  */
 function pathProblem(path: string): string | undefined {
     if (!path.startsWith("/")) {
-        return "is not an absolute path; for example /etc/kubernetes/audit";
+        return "is not an absolute path; use a path such as /etc/kubernetes/audit";
     }
     return path.split("/").includes("..")
         ? `contains a parent reference (..); write ${posix.normalize(path)}`

@@ -39,7 +39,7 @@ const needed: Readonly<Record<string, string>> = {
     "vm.panic_on_oom": "0",
 };
 
-/** Minimum values that prepare.sh sets. The user may raise them. */
+/** Kernel parameters that prepare.sh sets. The user may raise these values, but not lower them. */
 const least: Readonly<Record<string, number>> = {
     "fs.inotify.max_user_instances": 8192,
     "fs.inotify.max_user_watches": 1048576,
@@ -78,7 +78,7 @@ function nameProblem(name: string): string | undefined {
     }
     if (!isGlob(name) && !form.test(name)) {
         const like = nearest(name, known) ?? "vm.max_map_count";
-        return ` is not a valid kernel parameter name; for example ${like}`;
+        return ` is not a valid kernel parameter name; use a name such as ${like}`;
     }
     const general = withInterfaceWildcard(name);
     if (known.includes(general)) {

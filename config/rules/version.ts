@@ -8,7 +8,7 @@ export function versionRules({ kubernetesVersion }: Pick<ClusterConfig, "kuberne
     const version = parseVersion(kubernetesVersion);
     if (version === undefined) {
         return [
-            `kubernetesVersion: "${kubernetesVersion}" is not a full version (major.minor.patch); for example ${software.kubernetes}`,
+            `kubernetesVersion: "${kubernetesVersion}" is not a full version (major.minor.patch); use a version such as ${software.kubernetes}`,
         ];
     }
     const { minor, patch } = version;

@@ -13,7 +13,7 @@ const probed = "must not change, as kubeadm's health probes use it; leave it out
 const certificates = "names a certificate or key that kubeadm manages; leave it out";
 const etcdIdentity = "controls etcd membership, which is configured for each member automatically; leave it out";
 const autoTls = "would replace the certificates that kubeadm manages; leave it out";
-const election = "must stay true, or several instances would be active at once; leave it out";
+const election = "must stay true, or several replicas of this component would be active at once; leave it out";
 const signing = "conflicts with cluster-signing-cert-file, which kubeadm sets; leave it out";
 
 /** The error message for a flag that the user must not set; undefined for other flags. */
@@ -33,9 +33,9 @@ export const ownFlags: Readonly<Record<ExtraArgsKey, Readonly<Record<string, str
         "advertise-address": byKubeadm,
         "allow-privileged": "must stay true for kube-proxy and the CNI plugin to work; leave it out",
         "anonymous-auth": "must stay true for kubelet probes and load balancer health checks; leave it out",
-        "bind-address": "must stay 0.0.0.0 for the load balancer and the health checks; leave it out",
+        "bind-address": "must stay 0.0.0.0 so that the load balancer and health checks can connect; leave it out",
         "client-ca-file": certificates,
-        "enable-bootstrap-token-auth": "must stay true for nodes to join; leave it out",
+        "enable-bootstrap-token-auth": "must stay true so that nodes can join; leave it out",
         "etcd-cafile": certificates,
         "etcd-certfile": certificates,
         "etcd-keyfile": certificates,
@@ -55,7 +55,7 @@ export const ownFlags: Readonly<Record<ExtraArgsKey, Readonly<Record<string, str
         "tls-private-key-file": certificates,
     },
     controllerManagerExtraArgs: {
-        "allocate-node-cidrs": "must stay true for pods to get addresses; leave it out",
+        "allocate-node-cidrs": "must stay true so that pods get IP addresses; leave it out",
         "authentication-kubeconfig": byKubeadm,
         "authorization-kubeconfig": byKubeadm,
         "client-ca-file": certificates,
@@ -104,6 +104,6 @@ export const ownFlags: Readonly<Record<ExtraArgsKey, Readonly<Record<string, str
         "strict-reconfig-check": "must stay true, or a membership change could lose quorum; leave it out",
         "trusted-ca-file": certificates,
         "unsafe-no-fsync": "loses data when a machine crashes; leave it out",
-        "wal-dir": "would move etcd data to where it is not found after a restart or restore; leave it out",
+        "wal-dir": "must not change, or etcd would not find its data after a restart or restore; leave it out",
     },
 };

@@ -6,7 +6,7 @@ import type { Kind } from "../values/kinds";
 import { compareVersions } from "../values/version";
 import type { ExtraArgsKey } from "./ownFlags";
 
-/** One file for each Kubernetes minor, written by offline/generate-settings.sh. */
+/** Holds the valid flags and fields of each Kubernetes minor version. Written by offline/generate-settings.sh. */
 export const tablesFolder = join(packageRoot, "config", "tables", "generated");
 
 /** What each table maps a name to: the type of a flag or field, or the default of a feature gate. */
@@ -24,7 +24,8 @@ export type NameList =
     | "tlsVersions";
 
 /**
- * The format of generated/1.N.json, for example `{gates: {true: ["GateA GateB"]}}`. Each string holds several names.
+ * The format of generated/1.N.json, for example `{gates: {true: ["GateA GateB"]}}`. That example lists two feature
+ * gates, separated by a space, that default to true.
  */
 type TableFile = Record<keyof Tables | "names", Record<string, string[]>>;
 
@@ -32,7 +33,7 @@ const files = new Map<string, TableFile>();
 
 /** The flags, fields or feature gates of a Kubernetes version. Nested fields are written with dots. */
 export function tableOf<Name extends keyof Tables>(name: Name, version: string): ReadonlyMap<string, Tables[Name]> {
-    // The cast is safe: the generated JSON groups names by type or default value, so each key is a `Tables[Name]`.
+    // The cast is safe: each key of a generated table is a value type ("int32") or a feature gate default ("true").
     const groups = Object.entries(fileOf(version)[name]) as [Tables[Name], string[]][];
     return new Map(groups.flatMap(([group, lines]) => wordsIn(lines).map((word) => [word, group] as const)));
 }
@@ -43,8 +44,8 @@ export function namesOf(list: NameList, version: string): string[] {
 }
 
 /**
- * For a flag, field or gate that this version lacks, says which minor version added or removed it. The caller prefixes
- * the returned error with the name.
+ * Explains why a flag, field or feature gate is missing from Kubernetes `version`: it was added later, or has been
+ * removed. Returns text for the caller to append to `name`, such as " was removed after Kubernetes 1.35; leave it out".
  */
 export function otherVersionProblem(table: keyof Tables, name: string, version: string): string | undefined {
     const all = minorsWithTables();

@@ -59,7 +59,7 @@ function entries(kind: "chart" | "manifest", known: readonly string[]): Reader<r
     return listOf((value) => {
         const given = isMap(value) ? (value["name"] ?? undefined) : undefined;
         if (given === undefined) {
-            throw new Error(`an entry has no name; for example {name: flux, url: "https://…", sha256: …}`);
+            throw new Error(`an entry has no name; add one, as in {name: flux, url: "https://…", sha256: …}`);
         }
         const name = readItem("name", given, (each) => label(each, longestName));
         return readItem(name, value, (each) => entry(name, kind, mapWith(`a ${kind} has`, known, each)));
@@ -117,7 +117,9 @@ function downloadPath(value: Json, kind: "chart" | "manifest"): string {
         );
     }
     if (kind === "chart" && !/\.(tgz|tar\.gz)$/.test(given)) {
-        throw new Error(`${shown} is not a chart archive (.tgz); use a URL and digest from the Helm repo's index.yaml`);
+        throw new Error(
+            `${shown} is not a chart archive (.tgz); copy the archive's URL and digest from the Helm repo's index.yaml`,
+        );
     }
     return given.slice("https://".length);
 }
@@ -139,13 +141,13 @@ function label(value: Json, longest: number): string {
     return given;
 }
 
-/** Parses a map of maps. Its errors never show a value. */
+/** Parses a map of the form {ADDON: {NAME: VALUE}}. Errors never include the secret values. */
 export const addonSecrets: Reader<Readonly<Record<string, Readonly<Record<string, Json>>>>> = (value) => {
     try {
         return Object.fromEntries(Object.entries(anyMap(value)).map(([name, secrets]) => [name, anyMap(secrets)]));
     } catch {
         throw new Error(
-            "is not a map of maps; set each value with npm run pulumi -- config set --secret --path addonSecrets.ADDON.NAME",
+            "must have the form {ADDON: {NAME: VALUE}}; set each value with npm run pulumi -- config set --secret --path addonSecrets.ADDON.NAME",
         );
     }
 };

@@ -15,7 +15,7 @@ export function addressRanges(value: Json): readonly string[] {
         }
         if (ends.length > 2 || !ends.every((end) => IPv4.isValidFourPartDecimal(end))) {
             throw new Error(
-                `${quoted(given)} is not an IPv4 address, CIDR or range; for example 10.0.0.200-10.0.0.220`,
+                `${quoted(given)} is not an IPv4 address, CIDR or range; use a value such as 10.0.0.200-10.0.0.220`,
             );
         }
         const range = ends.length === 1 ? `${given}/32` : ends.join("-");
@@ -27,7 +27,7 @@ export function addressRanges(value: Json): readonly string[] {
     });
 }
 
-/** The first and last address of an address, CIDR or range, as integers. */
+/** The first and last IP address of `range`, as integers. `range` is a CIDR, FIRST-LAST or a single address. */
 export function boundsOf(range: string): [first: number, last: number] {
     if (range.includes("/")) {
         const subnet = parseSubnet(range);

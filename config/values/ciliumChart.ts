@@ -10,7 +10,7 @@ export const ciliumChart: Reader<CiliumChart> = (value) => {
     const [, version = "", sha256 = ""] = /^v?(.+)@(?:sha256:)?([0-9a-f]{64})$/.exec(word(value).toLowerCase()) ?? [];
     if (parseVersion(version) === undefined || version.includes("-")) {
         throw new Error(
-            `${JSON.stringify(value)} is not VERSION@sha256:DIGEST; take version and digest from https://helm.cilium.io/index.yaml`,
+            `${JSON.stringify(value)} is not VERSION@sha256:DIGEST; copy the chart's version and digest from https://helm.cilium.io/index.yaml`,
         );
     }
     if (compareVersions(version, oldest) < 0) {

@@ -19,7 +19,7 @@ export function dnsServers(value: Json): readonly string[] {
         const { address, port } = serverParts(server);
         if (!(IPv4.isValidFourPartDecimal(address) || IPv6.isValid(address)) || port < 1 || port > 65535) {
             throw new Error(
-                `${JSON.stringify(server)} is not an IP address with an optional port; for example 10.0.0.2:5353`,
+                `${JSON.stringify(server)} is not an IP address with an optional port; use a value such as 10.0.0.2:5353`,
             );
         }
         if (port === 53 && ["loopback", "unspecified"].includes(parse(address).range())) {
@@ -40,7 +40,7 @@ export function dnsStubDomains(value: Json): Readonly<Record<string, readonly st
             const hint =
                 domain === "."
                     ? "to forward all domains, use dnsUpstreams"
-                    : "for example corp.example.com, which includes its subdomains";
+                    : "use a name such as corp.example.com (subdomains are included automatically)";
             throw new Error(`${JSON.stringify(domain)} is not a domain; ${hint}`);
         }
         if (servers.length === 0) {

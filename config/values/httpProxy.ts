@@ -30,7 +30,9 @@ export const noProxy: Reader<readonly string[]> = (value) =>
 function exception(given: string): string {
     const entry = host(given).replace(/^\*?\.|(?<=^[^:]+):\d+$/g, "");
     if (!isHost(entry) && !IPv4.isValidCIDRFourPartDecimal(entry) && !IPv6.isValid(entry) && !IPv6.isValidCIDR(entry)) {
-        throw new Error(`"${given}" is not a name, an address or a CIDR; for example example.com or 10.0.0.0/8`);
+        throw new Error(
+            `"${given}" is not a name, an address or a CIDR; use a value such as example.com or 10.0.0.0/8`,
+        );
     }
     return entry;
 }

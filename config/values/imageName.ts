@@ -8,7 +8,7 @@ export function imageName(value: Json): string {
             given,
         )
     ) {
-        throw new Error(`${quoted(value)} is not an image with a tag; for example ghcr.io/example/app:v1.2.3`);
+        throw new Error(`${quoted(value)} is not an image with a tag; use a name such as ghcr.io/example/app:v1.2.3`);
     }
     const full = /^([^/]*[.:][^/]*|localhost)\//.test(given) ? given : `docker.io/${given}`;
     return full.replace(/^docker\.io\/(?=[^/]+$)/, "docker.io/library/");

@@ -1,7 +1,7 @@
 import { goBoolean, goFloat, goInteger, quantityOf, secondsOf } from "./goSyntax";
 import { isList, isMap, type Json, quoted } from "./readers";
 
-const notDuration = "is not a duration; for example 30s or 1h30m";
+const notDuration = "is not a duration; use a value such as 30s or 1h30m";
 
 const kinds = {
     text: { fits: isText, unlike: "is not text" },
@@ -17,11 +17,11 @@ const kinds = {
     durationOrNumber: { fits: (value) => isDuration(value) || Number.isInteger(value), unlike: notDuration },
     quantity: {
         fits: (value) => Number.isFinite(isText(value) ? quantityOf(value) : value),
-        unlike: "is not a quantity; for example 64Ki",
+        unlike: "is not a quantity; use a value such as 64Ki",
     },
     list: { fits: isList, unlike: "is not a list" },
     textList: { fits: (value) => isList(value) && value.every(isText), unlike: "is not a list of strings" },
-    textMap: { fits: mapsTo(isText), unlike: 'is not a map of strings; for example {memory: "500Mi"}' },
+    textMap: { fits: mapsTo(isText), unlike: 'is not a map of strings; use the form {memory: "500Mi"}' },
     gateMap: { fits: mapsTo(isTrueOrFalse), unlike: "is not a map of true or false values" },
     listMap: { fits: mapsTo(isList), unlike: "is not a map of lists" },
 } satisfies Record<string, { fits: (value: Json) => boolean; unlike: string }>;

@@ -17,10 +17,9 @@ const dnsLabelRule = 'lower-case letters, digits and "-", with a letter or digit
  */
 const longestName = 32;
 const defaultDays = 365;
-/** The upper limit of `days`: the lifetime of a generated CA. */
+/** The maximum lifetime of a kubeconfig's certificate. It equals the lifetime of the CAs that this program creates. */
 const mostDays = 3650;
 
-/** Parses `kubeconfigs`. */
 export const kubeconfigs: Reader<Readonly<Record<string, NamedKubeconfig>>> = (value) => {
     const entries = mapOf(entry)(value);
     const invalid = Object.keys(entries).find((name) => !dnsLabel.test(name) || name.length > longestName);

@@ -9,7 +9,7 @@ export type Labels = Readonly<Record<string, string>>;
 /** Parses a raw config value into a typed value, or throws an error that explains why it is invalid. */
 export type Reader<T> = (value: Json) => T;
 
-/** Parses a string. Pulumi already passes every top-level scalar as a string. */
+/** Converts a string, number or boolean to a string. Rejects lists, maps and null. */
 export function text(value: Json): string {
     if (typeof value === "object") {
         throw new Error(`${show(value)} is not text`);
@@ -49,7 +49,6 @@ export function wholeNumber(value: Json): number {
     return Number(value);
 }
 
-/** Parses a boolean. */
 export function trueOrFalse(value: Json): boolean {
     const given = word(value).toLowerCase();
     if (given !== "true" && given !== "false") {
@@ -79,7 +78,7 @@ export function listOf<T>(read: Reader<T>): Reader<readonly T[]> {
     return (value) => {
         const list = parsed(value);
         if (!isList(list)) {
-            throw new Error(`${show(value)} is not a list; for example [a, b]`);
+            throw new Error(`${show(value)} is not a list; use the form [a, b]`);
         }
         return list.map(read);
     };
@@ -174,7 +173,7 @@ export function mapOf<T>(read: Reader<T>): Reader<Readonly<Record<string, T>>> {
     return (value) => {
         const map = parsed(value);
         if (!isMap(map)) {
-            throw new Error(`${show(value)} is not a map; for example {a: b}`);
+            throw new Error(`${show(value)} is not a map; use the form {a: b}`);
         }
         const problems: string[] = [];
         const items = Object.entries(map).flatMap(([key, item]): [string, T][] => {
@@ -275,7 +274,7 @@ function show(value: Json): string {
 /** Matches no-break spaces, zero-width spaces and the like, which come with text copied from web pages. */
 export const invisible = /[\u00a0\u00ad\u2000-\u200f\u2028-\u202f\u205f\u2060\u3000\ufeff]/g;
 
-/** Formats a value for a message as JSON, with invisible characters escaped. */
+/** Formats a value as JSON for use in a message. Escapes invisible characters. */
 export function quoted(value: Json): string {
     return JSON.stringify(value).replace(
         invisible,

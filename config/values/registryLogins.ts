@@ -7,7 +7,7 @@ export interface RegistryLogin {
     readonly password: string;
 }
 
-/** Credentials by registry or mirror host. */
+/** Maps the host name of a registry or registry mirror to its credentials. */
 export type RegistryLogins = Readonly<Record<string, RegistryLogin>>;
 
 const example = "{harbor.example.com: {username: robot, password: PASSWORD}}";

@@ -39,7 +39,7 @@ export function parseS3Url(url: string): S3Location {
     return { bucket, path: names.filter((name) => name !== "").join("/") };
 }
 
-/** The key prefix of the objects in a folder. */
+/** The S3 object key prefix for a folder: "prod/" for s3://backups/prod, or "" for a whole bucket. */
 export function prefixOf({ path }: S3Location): string {
     return path === "" ? "" : `${path}/`;
 }
@@ -49,10 +49,12 @@ export function s3Url(value: Json): string {
     const given = withoutLogin(value);
     const { bucket, path } = parseS3Url(given);
     if (!isInS3(given) || !/^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/.test(bucket)) {
-        throw new Error(`"${given}" is not an s3:// URL with a valid bucket name; for example s3://backups/prod`);
+        throw new Error(`"${given}" is not an s3:// URL with a valid bucket name; use a URL such as s3://backups/prod`);
     }
     if (!/^[\w./-]*$/.test(path) || /(^|\/)\.+(\/|$)/.test(path)) {
-        throw new Error(`"${given}" has an invalid path; use only letters, digits and . _ -, and no . or .. segments`);
+        throw new Error(
+            `"${given}" has an invalid path; each segment may contain only letters, digits, dots, underscores and hyphens, and cannot be "." or ".."`,
+        );
     }
     return `s3://${bucket}/${path}`.replace(/\/$/, "");
 }
@@ -71,7 +73,7 @@ export function s3Endpoint(value: Json): string {
 export function s3Region(value: Json): string {
     const given = word(value);
     if (!/^[\w-]+$/.test(given)) {
-        throw new Error(`"${given}" is not a valid region name; for example eu-central-1`);
+        throw new Error(`"${given}" is not a valid region name; use a name such as eu-central-1`);
     }
     return given;
 }

@@ -27,7 +27,7 @@ export const privateKey: Reader<string> = (value) => text(value).replace(/^\s+/,
 export function userProblem(user: string, port = 22): string | undefined {
     // Allow no shell metacharacters, because the name becomes part of ssh's ProxyCommand.
     if (!/^\w[\w.@-]{0,255}$/.test(user)) {
-        return `${quoted(user)} is not a valid user name; for example admin`;
+        return `${quoted(user)} is not a valid user name; use a name such as admin`;
     }
     // A port other than 22 requires the form ssh://user@host:port, in which the user name cannot contain @.
     return user.includes("@") && port !== 22 ? `"${user}" contains @, which is supported only with port 22` : undefined;
@@ -37,11 +37,11 @@ export function userProblem(user: string, port = 22): string | undefined {
 export function privateKeyProblems(setting: string, key: string | undefined, machine: string): string[] {
     const set = `npm run pulumi -- config set --secret ${setting} < FILE`;
     if (key === undefined) {
-        return [`${setting}: the SSH private key for ${machine} is missing; ${set}`];
+        return [`${setting}: the SSH private key for ${machine} is missing; run ${set}`];
     }
     const [, kind = "", body = ""] = /^-----BEGIN ([A-Z ]*PRIVATE KEY)-----\r?\n(.+?)-----END/s.exec(key) ?? [];
     if (kind === "") {
-        return [`${setting}: the value is not a private key; ${set}`];
+        return [`${setting}: the value is not an SSH private key; run ${set}`];
     }
     // An OpenSSH private key starts with the format name, followed by the cipher name ("none" if unencrypted).
     const head = Buffer.from(body, "base64").toString("latin1");

@@ -8,7 +8,7 @@ export interface TraefikSettings {
     readonly replicas: number | undefined;
     /** The IP address or DNS name shown in the status of Ingresses and Gateways. */
     readonly address: string | undefined;
-    /** HAProxy's connection limit for each of the ports 80 and 443. */
+    /** The connection limit of the HAProxy in front of Traefik. It applies to ports 80 and 443 separately. */
     readonly maxConnections: number;
     /** Extra Traefik flags, named without leading dashes. */
     readonly flags: Readonly<Record<string, string>>;
@@ -30,7 +30,7 @@ function flags(value: Json): Record<string, string> {
         Object.entries(textMap(value)).map(([given, text]) => {
             const name = given.trim().replace(/^--/, "");
             if (!/^[a-z][\w.[\]-]*$/i.test(name)) {
-                throw new Error(`${quoted(given)} is not the name of a flag; for example {log.level: DEBUG}`);
+                throw new Error(`${quoted(given)} is not the name of a flag; use the form {log.level: DEBUG}`);
             }
             return [name, text];
         }),
@@ -39,7 +39,9 @@ function flags(value: Json): Record<string, string> {
 
 function address(value: Json): string {
     if (!isHost(host(value))) {
-        throw new Error(`${quoted(value)} is neither an IPv4 address nor a DNS name; for example apps.example.com`);
+        throw new Error(
+            `${quoted(value)} is neither an IPv4 address nor a DNS name; use a value such as apps.example.com`,
+        );
     }
     return host(value);
 }

@@ -27,7 +27,9 @@ export function recordFor(
     }
     const previous = minors[`1.${Number(version.split(".")[1]) - 1}`];
     if (previous === undefined) {
-        throw new Error(`${version} is not the next minor after a supported one (${Object.keys(minors).join(", ")})`);
+        throw new Error(
+            `${version} cannot be added, because the previous minor version is not supported (supported: ${Object.keys(minors).join(", ")})`,
+        );
     }
     const etcdImage = constant(constants, "DefaultEtcdVersion");
     const endOfLife = new Date(previous.endOfLife);

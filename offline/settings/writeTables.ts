@@ -1,5 +1,5 @@
-// Writes the tables of flags, fields and feature gates for a Kubernetes minor. Also writes the previous minor's tables
-// if a file 1.N.txt in this folder lists how that minor differs.
+// Writes the tables of flags, fields and feature gates for a Kubernetes minor version. If this folder has a list of
+// differences for the previous minor (1.35.txt when writing 1.36), also writes the tables for that previous minor.
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -11,7 +11,7 @@ export interface Candidate {
     readonly version: string;
     /** Whether package.json keeps the package from being published on npm. */
     readonly isPrivate: boolean;
-    /** The package version found in other files, such as package-lock.json, by path. */
+    /** Maps each file that repeats the package version, such as package-lock.json, to the version in that file. */
     readonly otherVersions: Readonly<Record<string, string>>;
     readonly changelog: string;
     readonly today: string;
@@ -20,7 +20,7 @@ export interface Candidate {
     readonly changed: readonly string[];
     /** The commit that this version's tag points to, if the tag exists. */
     readonly taggedCommit: string | undefined;
-    /** Tags of the commit and of its ancestors. */
+    /** The git tags on the commit to be released and on its ancestors. */
     readonly earlierTags: readonly string[];
     /** The remote `origin`, or else the first remote. */
     readonly remote: { readonly name: string; readonly url: string } | undefined;

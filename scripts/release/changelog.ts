@@ -16,7 +16,8 @@ export function changelogProblems(changelog: string, { version, today }: { versi
     const wanted = `"## ${version} - ${today}"`;
     const [first] = sections;
     if (first?.heading === "Unreleased") {
-        const repair = own.length > 0 ? `move them to ${version}, or raise the version` : `rename it to ${wanted}`;
+        const repair =
+            own.length > 0 ? `move the entries to section ${version}, or raise the version` : `rename it to ${wanted}`;
         return [`"## Unreleased" has entries; ${repair}`];
     }
     if (first === undefined || first !== own[0]) {

@@ -18,7 +18,8 @@ export function releaseProblems(candidate: Candidate, packed: readonly string[])
         ...contentProblems(candidate, packed),
         ...problemFor(
             candidate.untested,
-            (names) => `scenarios: not yet passed on the current code: ${names}; run npm run test:day2 -- --all`,
+            (names) =>
+                `scenarios: these tests have not yet passed on the current code: ${names}; run npm run test:day2 -- --all`,
         ),
     ];
 }
@@ -26,7 +27,7 @@ export function releaseProblems(candidate: Candidate, packed: readonly string[])
 function versionProblems(candidate: Candidate): string[] {
     const { version, otherVersions, changelog } = candidate;
     if (!isVersion(version)) {
-        return [`package.json: "${version}" is not a valid release version; for example 1.2.3 or 1.2.3-rc.1`];
+        return [`package.json: "${version}" is not a valid release version; use the form 1.2.3 or 1.2.3-rc.1`];
     }
     return [
         ...Object.entries(otherVersions)

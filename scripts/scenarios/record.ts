@@ -12,7 +12,7 @@ export interface Result {
     readonly date: string;
     readonly tests: number;
     readonly minutes: number;
-    /** Set by --unaffected: the hash of the source files after later edits, and why those edits need no rerun. */
+    /** Set by --unaffected if the source changed after this run: the new source hash, and why no rerun is needed. */
     readonly unaffected?: { readonly tree: string; readonly reasons: readonly string[] };
 }
 
@@ -35,7 +35,7 @@ export function pendingScenarios(scenarios: readonly Scenario[], results: Result
     return scenarios.filter((scenario) => !["passed", "unaffected"].includes(stateOf(scenario, results)));
 }
 
-/** Marks e2e scenarios that passed before the latest source changes as unaffected, so that they need no rerun. */
+/** Records that the latest source changes do not affect the e2e scenarios that already passed, to avoid a rerun. */
 export function carryOver(scenarios: readonly Scenario[], results: Results, reason: string): Results {
     const carried = scenarios.flatMap((scenario): [string, Result][] => {
         const result = results[scenario.name];

@@ -4,7 +4,7 @@ import { type MochaOptions, reporters, type Runner } from "mocha";
 import { recordFile, saveResults } from "./record";
 import { readScenarios } from "./scenarios";
 
-/** Mocha's usual reporter, which also records each scenario as soon as it has ended. */
+/** Extends Mocha's spec reporter to save each e2e scenario's result as soon as the scenario ends. */
 export = class RecordingReporter extends reporters.Spec {
     private readonly scenarios = readScenarios();
     private readonly commit = currentCommit();

@@ -41,8 +41,8 @@ control_planes_are_apart() {
   [[ $(sort --unique <<<"$zones" | wc -l) == 3 ]]
 }
 
-# Checks that each control plane reaches the API through the load balancer. About one connection in three is routed back
-# to the machine that opened it (hairpinning), and these must work too.
+# Checks that each control plane node can reach the API through the load balancer, even when a connection is routed back
+# to the node that opened it (hairpinning). That happens to about one connection in three.
 hairpin_works() {
   local name ssh machines
   machines=$(from_outputs control-planes) || return

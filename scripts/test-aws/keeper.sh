@@ -43,8 +43,8 @@ run_phases() {
   wait $!
 }
 
-# Stops phases.sh if it is still running. SIGINT comes before SIGKILL, so that Pulumi can save the resources that it was
-# creating to its state.
+# Stops phases.sh if it is still running. Sends SIGINT before SIGKILL, so that Pulumi has time to record newly created
+# resources in its state.
 stop_phases() {
   [[ -e $RUN/phases ]] || return 0
   printf '\n   FAILED: the run was interrupted\n'

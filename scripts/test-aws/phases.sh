@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The phases of `npm run test:aws`: creates the cluster, then changes it. Fails if any check fails. keeper.sh destroys
-# the cluster.
+# Creates and then changes the cluster for `npm run test:aws`, and fails if any check fails.
+# keeper.sh destroys the cluster afterwards.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/test-aws/checks.sh
 source "$(dirname "${BASH_SOURCE[0]}")/checks.sh"

@@ -57,7 +57,7 @@ describe("the guards of the commands", () => {
 
             assert.match(
                 run("pulumi-kubeadm destroy --yes").stderr,
-                /set deletionProtection to false and run npm start first/,
+                /set "deletionProtection: false" and run npm start first/,
             );
             assert.deepEqual(calls("destroy"), []);
         });
@@ -135,7 +135,7 @@ describe("the guards of the commands", () => {
     });
 
     it("refuse stack rename", () => {
-        assert.match(run("pulumi-kubeadm pulumi stack rename prod").stderr, /^stack rename is refused/);
+        assert.match(run("pulumi-kubeadm pulumi stack rename prod").stderr, /^stack rename is not allowed/);
         assert.deepEqual(folder.calls(""), []);
     });
 

@@ -131,7 +131,7 @@ describe("readConfig", () => {
         const key = `${pulumi.getProject()}:awsBastionKey`;
         pulumi.runtime.setAllConfig({ [key]: "-----BEGIN PRIVATE KEY-----" });
         const readable =
-            /\n {2}awsBastionKey: is stored in plain text; encrypt it with npm run pulumi -- config set --secret awsBastionKey < FILE$/;
+            /\n {2}awsBastionKey: is stored in plain text; encrypt it with npm run pulumi -- config set --secret awsBastionKey < FILE, where FILE contains the value$/;
 
         process.env.PULUMI_CONFIG_SECRET_KEYS = "[]";
         assert.throws(

@@ -188,7 +188,7 @@ describe("a pool", () => {
             given: { workerPools: { gpu: { count: 61 } } },
             expected: [
                 "localSubnet: 172.30.0.0/24 has addresses for 60 nodes in workerPools, but the cluster has 61; " +
-                    "add further workers with workerNodes instead",
+                    "shrink workerPools and increase workerNodes instead",
             ],
         },
         {
@@ -332,7 +332,7 @@ describe("the keys withoutNodes and replace", () => {
             given: { withoutNodes: ["control-plane-2"] },
             expected: [
                 "withoutNodes: control-plane-2 is a control plane, and removing it would leave an even number of control planes; " +
-                    "add the node to the replace list to get a new machine, or lower controlPlaneNodes",
+                    "lower controlPlaneNodes, or, to rebuild the node, list it under the config key replace",
             ],
         },
         {

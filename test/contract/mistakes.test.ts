@@ -97,7 +97,7 @@ const mistakes: readonly Mistake[] = [
         title: "an edit with an outdated state",
         given: useOutdatedState,
         edit: flag,
-        refusal: /state: this Pulumi state is outdated, with serial 1 while the cluster has serial 2/,
+        refusal: /state: this Pulumi state is outdated: its serial .* is 1, but the cluster has 2/,
         wayOut: (owner) => {
             owner.stack.simulate("record", undefined);
             owner.runs();

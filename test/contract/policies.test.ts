@@ -59,11 +59,11 @@ describe("the policy pack, as the real engine runs it", function () {
 
             assert.deepEqual([...refused].sort(), [
                 "image-versions: the image coredns/coredns has no version; add a version tag, such as coredns/coredns:1.2.3",
-                "secrets-in-etcd: Secrets are stored unencrypted in etcd; set encryptionKeyVersion to 1, or put an EncryptionConfiguration into " +
+                "secrets-in-etcd: Secrets are stored unencrypted in etcd; set encryptionKeyVersion to 1. Alternatively, put an EncryptionConfiguration into " +
                     "controlPlaneFiles, and set encryption-provider-config in apiServerExtraArgs to its path",
             ]);
             assert.deepEqual([...advice].sort(), [
-                "audit-log: there is no audit log; set hardened to true, or put an audit policy into controlPlaneFiles, and set audit-policy-file and " +
+                "audit-log: there is no audit log; set hardened: true. Alternatively, put an audit policy into controlPlaneFiles, and set audit-policy-file and " +
                     "audit-log-path in apiServerExtraArgs",
                 "deletion-protection: this cluster is not protected from deletion; set deletionProtection to true",
                 "kubernetes-end-of-life: v1.35.9 reaches end of life on 2027-02-28, in 89 days; " +

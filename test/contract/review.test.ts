@@ -233,9 +233,9 @@ haproxy.cfg of load-balancer
         edit: { kubernetesVersion: "1.37.99" },
         expected: `dev: changes 5 machines, and part of the update cannot be undone
 
-1. control-plane-1 to control-plane-3: its static pods and its kubelet restart, one node at a time (kubernetesVersion ${defaultKubernetes} to 1.37.99) CANNOT BE UNDONE
+1. control-plane-1 to control-plane-3: the static pods and the kubelet restart, one node at a time (kubernetesVersion ${defaultKubernetes} to 1.37.99) CANNOT BE UNDONE
    the API may pause for a few seconds at a time
-2. worker-1, worker-2: its kubelet restarts (kubernetesVersion ${defaultKubernetes} to 1.37.99) CANNOT BE UNDONE
+2. worker-1, worker-2: the kubelet restarts (kubernetesVersion ${defaultKubernetes} to 1.37.99) CANNOT BE UNDONE
 
 ClusterConfiguration of control-plane-1 to control-plane-3
  apiVersion: kubeadm.k8s.io/v1beta4

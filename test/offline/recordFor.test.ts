@@ -31,7 +31,7 @@ describe("recordFor", () => {
     });
 
     for (const [title, version, source, message] of [
-        ["a skipped minor", "1.39.0", constants("3.7.3-0"), /is not the next minor after a supported one \(1\.37\)/],
+        ["a skipped minor", "1.39.0", constants("3.7.3-0"), /version is not supported \(supported: 1\.37\)/],
         ["a patch release with another CoreDNS", "1.37.9", constants("3.7.3-0"), /uses CoreDNS v1\.15\.0/],
         ["a source without the constants", "1.38.0", "", /does not define CoreDNSVersion/],
     ] as const) {

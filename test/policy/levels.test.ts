@@ -10,7 +10,10 @@ describe("levels of rules in a stack's file", () => {
     });
 
     const bad = [
-        { levels: "mandatory", expected: /^kubeadm-policy:levels is not a map; for example \{audit-log: advisory\}, / },
+        {
+            levels: "mandatory",
+            expected: /^kubeadm-policy:levels is not a map; use the form \{audit-log: advisory\}, /,
+        },
         { levels: "{ audit-logs: advisory }", expected: /: there is no rule audit-logs; did you mean audit-log\?$/ },
         {
             levels: "{ all: strict }",

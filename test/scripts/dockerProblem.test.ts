@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { type ScriptFolder, scriptFolder } from "../support/scriptFolder";
 
 const engine = "Docker Engine on this computer: https://docs.docker.com/engine/install";
-const unreached = `whose containers are unreachable at their IP addresses; platform local requires ${engine}`;
+const unreached = `whose containers are unreachable at their IP addresses; a local cluster requires ${engine}`;
 const silent = 'echo "Cannot connect to the Docker daemon" >&2; exit 1';
 
 /** A client whose daemon answers as the body says. */
@@ -39,7 +39,7 @@ describe("a Docker that cannot run the machines", () => {
         {
             title: "is rootless",
             docker: client('echo "Ubuntu 24.04 [name=seccomp name=rootless]"'),
-            expected: `this Docker is rootless, so nodes cannot set kernel parameters; platform local requires ${engine}`,
+            expected: `this Docker is rootless, so nodes cannot set kernel parameters; a local cluster requires ${engine}`,
         },
         {
             title: "is another computer's",
@@ -49,13 +49,13 @@ describe("a Docker that cannot run the machines", () => {
         {
             title: "is Podman by the name of docker",
             docker: client("echo fedora", undefined, "podman version 5.2.0"),
-            expected: `the docker command is Podman; platform local requires ${engine}`,
+            expected: `the docker command is Podman; a local cluster requires ${engine}`,
         },
         {
             title: "is Podman behind Docker's client",
             docker: client("echo fedora"),
             env: { COMPONENTS: "Podman Engine Conmon" },
-            expected: `the daemon behind the docker command is Podman; platform local requires ${engine}`,
+            expected: `the daemon behind the docker command is Podman; a local cluster requires ${engine}`,
         },
         {
             title: "is stopped, and not this computer's own: no second one is put beside it",

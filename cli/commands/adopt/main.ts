@@ -63,7 +63,7 @@ export async function adopt(stack: Stack, { dryRun, userAgent }: AdoptOptions): 
     printSection(`${dryRun ? "Would set" : "Set"} in ${name}`, yamlDocument(shown).trimEnd().split("\n"));
     printSection(dryRun ? "Would remove" : "Removed", removed);
     printSection(
-        'The following are not in the stack file. Unless noted otherwise, they will be removed or no longer maintained once you set "adoption: manage"',
+        'These settings and files exist in the cluster but are not in the stack file. Unless noted otherwise, they will be removed or no longer maintained once you set "adoption: manage"',
         notes,
     );
     console.log(
@@ -78,7 +78,7 @@ export async function adopt(stack: Stack, { dryRun, userAgent }: AdoptOptions): 
 async function openEmptyStack(stack: Stack, creates: boolean): Promise<Fields> {
     if (!stack.isProgram) {
         throw new Error(
-            "adopt writes a stack file, which your own Pulumi program does not read; run this command in a project created from the pulumi-kubeadm template",
+            "the adopt command writes its settings to a stack file, but your Pulumi program sets them in code; run this command in a project created from the pulumi-kubeadm template",
         );
     }
     requireStackFile(stack);
@@ -126,7 +126,7 @@ function inputProblems(file: Fields, userAgent: string | undefined): string[] {
             [!names.includes("control-plane-1"), "hosts: control-plane-1 is missing; list all machines of the cluster"],
             [
                 given.hostsKey === undefined && !usesAgent,
-                "hostsKey: is missing; run npm run pulumi -- config set --secret hostsKey < FILE, or set hostsAgent: true",
+                "hostsKey: is missing; run npm run pulumi -- config set --secret hostsKey < FILE, where FILE is the SSH private key for the machines, or set hostsAgent: true",
             ],
             [
                 usesAgent && userAgent === undefined,

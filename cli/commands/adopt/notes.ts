@@ -65,7 +65,7 @@ function missingFiles(machine: SeenMachine, config: ClusterConfig): string[] {
             .filter((file) => entry(machine, registries + file).startsWith("# Written by pulumi-kubeadm."))
             .map((file) => file.replace(/\/.*/, ""))
             .filter((registry) => !(registry in { ...config.registryMirrors, ...config.registryCas }))
-            .map((registry) => `${registry} in registryMirrors or registryCas`),
+            .map((registry) => `an entry for ${registry} in registryMirrors or registryCas`),
     ];
 }
 
@@ -93,7 +93,7 @@ function missingKeys(machine: SeenMachine, config: ClusterConfig): string[] {
         [settings.some((text) => text.includes(".auth]")) && isEmpty(config.registryLogins), "registryLogins"],
         [has(`${folder}environment`) && config.httpProxy === undefined, "httpProxy"],
         [has("/etc/sysctl.d/") && isEmpty(config.sysctls), "sysctls"],
-        [has(patchesFolder + poolPatch) && isEmpty(pool?.kubelet), "the pool's kubelet settings in workerPools"],
+        [has(patchesFolder + poolPatch) && isEmpty(pool?.kubelet), "workerPools.POOL.kubelet for this node's pool"],
         [
             has(`${patchesFolder}corednsdeployment#servers`) &&
                 isEmpty(config.dnsUpstreams) &&
@@ -104,7 +104,7 @@ function missingKeys(machine: SeenMachine, config: ClusterConfig): string[] {
     ]);
 }
 
-/** The labels and taints that a previous stack set on the Node, and that `config` lacks. */
+/** The labels and taints that pulumi-kubeadm set on the Node in the past, but that are missing from `config`. */
 function missingMarks(seen: Seen, machine: SeenMachine, config: ClusterConfig): string[] {
     const configured = [poolOf(config, machine.name), config.nodes[machine.name]].flatMap((each) => [
         ...Object.entries(each?.labels ?? {}).map((label) => label.join("=")),
@@ -131,7 +131,7 @@ function kubeletNotes({ kubelet, isOurs }: Seen, machine: SeenMachine): string[]
         .filter(([path, value]) => !expected.includes(path) && value !== "/run/systemd/resolve/resolv.conf")
         .map(
             ([path]) =>
-                `${path} in /var/lib/kubelet/config.yaml differs from kubelet-config; set it under the "kubelet" or "workerPools" key`,
+                `${path} in /var/lib/kubelet/config.yaml differs from the kubelet-config ConfigMap; set it under the "kubelet" or "workerPools" key`,
         );
 }
 

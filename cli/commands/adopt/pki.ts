@@ -64,7 +64,7 @@ function fileRefusals({ controlPlanes }: Seen, machine: SeenMachine, path: strin
         ],
         [
             content(machine) !== content(first),
-            `${path} differs from that of ${first.name}; check that both machines are in the same cluster`,
+            `${path} differs from the same file on ${first.name}; check that both machines are in the same cluster`,
         ],
     ]);
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints the files and system details that adoption needs, including private keys. Changes nothing.
+# Prints the files (including private keys) and system details needed to adopt a machine, without changing it.
 : "${ROLE:?}"
 
 main() {

@@ -33,7 +33,7 @@ export function refusalsOf(seen: Seen): string[] {
     ];
     if (!isReadable(seen)) {
         return [
-            "no control plane can read the Nodes and the ConfigMaps kubeadm-config and kubelet-config; on control-plane-1, try sudo kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get nodes,configmaps",
+            "no control plane can read the Nodes and the ConfigMaps kubeadm-config and kubelet-config; for the cause, log in to control-plane-1 and run sudo kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get nodes,configmaps",
             ...ofMachines,
         ];
     }
@@ -75,7 +75,7 @@ function clusterRefusals({ cluster, kubelet, kubeProxy, isOurs, machines, worklo
         [kubeProxy?.["mode"] === "ipvs", `kube-proxy uses IPVS ${kubespray}; change its mode to nftables or iptables`],
         [
             !isOurs && dns !== undefined && dns !== expectedDns,
-            `pods use node-local DNS or another DNS Service at ${dns ?? ""}, not ${expectedDns} ${kubespray}`,
+            `pods use node-local DNS ${kubespray} or another DNS Service at ${dns ?? ""}; the DNS address must be ${expectedDns}`,
         ],
         [
             at(cluster, "dns.disabled") === true || !workloads.has("kube-system/coredns"),
@@ -83,7 +83,7 @@ function clusterRefusals({ cluster, kubelet, kubeProxy, isOurs, machines, worklo
         ],
         [
             !isOurs && machines.some(({ name }) => name === loadBalancer),
-            `hosts: the stack would overwrite HAProxy on ${loadBalancer}; to prevent that, rename the host to "admin"`,
+            `hosts: the stack would overwrite HAProxy on ${loadBalancer}; to prevent that, rename the host to "admin" (a host with that name only runs kubectl)`,
         ],
     ]);
 }
@@ -114,7 +114,7 @@ function nodeRefusals(seen: Seen, machine: SeenMachine): string[] {
         [!runtime.startsWith("containerd:"), `the runtime is ${runtime}; only containerd is supported`],
         [
             other !== undefined,
-            `mixed versions: runs ${other ?? ""}, but kubeadm-config has ${wanted}; finish the upgrade first`,
+            `mixed versions: the node runs ${other ?? ""}, but kubeadm-config has ${wanted}; finish the upgrade first`,
         ],
     ]);
 }
@@ -146,7 +146,7 @@ function controlPlaneRefusals(seen: Seen, machine: SeenMachine): string[] {
         ],
         [
             editedFlags(seen, machine, "kube-apiserver").includes("encryption-provider-config"),
-            "encryption-provider-config is only in the API server's manifest, so Secrets would become unreadable; add the flag and its volume to kubeadm-config",
+            "encryption-provider-config is only in the API server's manifest, so regenerating the manifest would make Secrets unreadable; add the flag and its volume to kubeadm-config",
         ],
     ]);
 }
@@ -194,8 +194,8 @@ function containerdRefusals(machine: SeenMachine): string[] {
     const find = (name: RegExp): string | undefined => [...settings].find(([path]) => name.test(path))?.[1];
     const snapshotter = find(/cri\.(v1\.images|containerd)\.snapshotter$/) ?? "overlayfs";
     return messagesOf([
-        [settings.get("root") !== "/var/lib/containerd", "containerd's root is not /var/lib/containerd"],
-        [settings.get("state") !== "/run/containerd", "containerd's state is not in /run/containerd"],
+        [settings.get("root") !== "/var/lib/containerd", "containerd's root directory is not /var/lib/containerd"],
+        [settings.get("state") !== "/run/containerd", "containerd's state directory is not /run/containerd"],
         [snapshotter !== "overlayfs", `containerd's snapshotter is ${snapshotter}, not overlayfs`],
         [
             find(/\.runc\.options\.SystemdCgroup$/) !== "true",

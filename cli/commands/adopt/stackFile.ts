@@ -27,10 +27,10 @@ export async function decrypt(stack: Stack, stored: Fields, folder: string): Pro
             if (!/decrypt|cipher/.test(messageOf(error))) {
                 throw error;
             }
-            // The snapshot encryption key need not be decrypted, because it is read from the control planes.
+            // An undecryptable `etcdSnapshotsKey` is not an error: `adopt` reads that value from the control planes.
             if (key !== "etcdSnapshotsKey") {
                 problems.push(
-                    `${key}: cannot be decrypted; set it again with npm run pulumi -- config set --secret ${key} < FILE`,
+                    `${key}: cannot be decrypted; set it again with npm run pulumi -- config set --secret ${key} < FILE, where FILE contains the unencrypted value`,
                 );
             }
         }
@@ -47,7 +47,10 @@ async function decryptOne(stack: Stack, value: Json, folder: string): Promise<st
     );
 }
 
-/** Encrypts a key's value. Each part of `pki` is encrypted by itself, so that `config set --path` can change it. */
+/**
+ * Encrypts a config value. The fields of `pki` are encrypted separately, so that `pulumi config set --path` can change
+ * a single field.
+ */
 export async function encrypt(stack: Stack, key: string, value: Json, folder: string): Promise<Json> {
     const file = scratchFile(stack, folder, {});
     const parts = key === "pki" ? partsOf("value", value) : [["value", value] as const];

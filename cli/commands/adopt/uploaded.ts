@@ -28,8 +28,8 @@ export function convertUploaded({ cluster, kubelet, kubeProxy }: Seen): Conversi
 }
 
 /**
- * When a KubeletConfiguration is serialized, some unset fields are written as zero values, such as "0s". This removes
- * them. A zero in any other field was set on purpose, and is kept.
+ * Removes the zero values, such as "0s", that Kubernetes writes for some unset fields of a KubeletConfiguration. Keeps
+ * zero values that can only have been set by the user.
  */
 export function withoutKubeletZeros(kubelet: Fields): Fields {
     return prune(

@@ -15,7 +15,7 @@ export const backupCommand: CommandDefinition = {
     ],
     exitCodes: {
         0: "success",
-        1: "failure (with --prove, a failure of kubectl or Docker returns that program's exit code)",
+        1: "failure (if kubectl or Docker fails during --prove, its exit code is returned instead)",
     },
     errorCode: 1,
     selectsCluster: true,
@@ -24,7 +24,7 @@ export const backupCommand: CommandDefinition = {
             .usage("[options] [SNAPSHOT] [kubectl ARGUMENT...]")
             .argument("[arguments...]")
             .option("--list", "list the snapshots")
-            .option("--prove", "test-restore SNAPSHOT, or the newest, in a container; needs Docker on Linux");
+            .option("--prove", "test-restore SNAPSHOT (default: the newest) in a container; needs Docker on Linux");
         passThroughAfterKubectl(command);
     },
     async run(stack, command) {

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Reads an etcd snapshot from stdin, restores it, starts a temporary etcd and API server, and prints a summary of the
-# restored objects. Any arguments are passed to kubectl. The script runs in a container without a network and without a
-# kubelet, so no workload starts and no webhook is called.
+# Test-restores an etcd snapshot that is read from stdin.
+# Starts a temporary etcd and API server, and prints a summary of the restored objects. Any arguments are passed to
+# kubectl. The script runs in a container with no network and no kubelet, so no workload starts and no webhook is
+# called.
 set -o errexit -o nounset -o pipefail
 : "${KUBERNETES_VERSION:?}" "${SERVICE_SUBNET:?}" "${ETCD_RELEASE:?}"
 
@@ -79,7 +80,8 @@ print_names() {
   echo "  $1: $names"
 }
 
-# wait_until COMMAND...: retries for five minutes, or until the last background process exits.
+# wait_until COMMAND...: retries COMMAND until it succeeds. Fails after five minutes, or as soon as the most recently
+# started background process exits.
 wait_until() {
   local deadline=$((SECONDS + 300))
   until "$@" &>/dev/null; do

@@ -16,14 +16,16 @@ export async function fetchNamed({ stack, cluster, members, backups }: Snapshots
     if (name.startsWith("s3://")) {
         if (cluster.bucket === undefined) {
             throw new Error(
-                `stack ${stack.name} has no snapshots in S3; set etcdSnapshots.to to an s3:// URL, then run npm start`,
+                `stack ${stack.name} has no snapshots in S3; put an s3:// URL in "etcdSnapshots.to", then run npm start`,
             );
         }
         return fetchSnapshot({ url: s3Url(name), access: cluster.bucket, key: cluster.snapshotsKey, backups });
     }
     const [, machine, path] = new RegExp(`^([^:]+):(${folderOnMachines}/etcd-[^/]*\\.db)$`).exec(name) ?? [];
     if (machine === undefined || path === undefined) {
-        throw new Error(`${name} is not a snapshot on a machine or in S3; for names, run npm run backup -- --list`);
+        throw new Error(
+            `${name} is not a snapshot on a machine or in S3; to list the snapshots, run npm run backup -- --list`,
+        );
     }
     const member = members.find((each) => each.name === machine);
     if (member === undefined) {
@@ -32,9 +34,7 @@ export async function fetchNamed({ stack, cluster, members, backups }: Snapshots
     return fetchFromMember({ member, path }, backups);
 }
 
-/**
- * Downloads a snapshot and returns the local file. An existing file is replaced only after the checksum is verified.
- */
+/** Downloads a snapshot and returns its local path. Verifies the checksum before replacing an existing file. */
 export async function fetchFromMember({ member, path }: RemoteSnapshot, backups: string): Promise<string> {
     makePrivateFolder(backups);
     const partial = mkdtempSync(join(backups, "partial."));

@@ -24,7 +24,7 @@ export async function askMember(member: Member, command: readonly string[], inpu
     return isSuccess ? answer : undefined;
 }
 
-/** Downloads a file from an etcd member, as a stream because snapshots can be gigabytes. Returns true on success. */
+/** Streams a file from an etcd member to disk, since a snapshot can be several gigabytes. Returns true on success. */
 export function copyFromMember(member: Member, path: string, file: string): Promise<boolean> {
     return run(member, ["cat", path], "", (output) => pipeline(output, createWriteStream(file, { mode: 0o600 })));
 }

@@ -50,7 +50,8 @@ export async function listInS3({ cluster: { bucket } }: Snapshots): Promise<Entr
 }
 
 /**
- * The snapshot with the latest time in its name. If it has several copies, the first listed (the local one) is used.
+ * Finds the newest snapshot by the timestamp in its file name. If that snapshot is stored in several places, returns
+ * the first one in `entries`, where local files come first.
  */
 export function newestOf(entries: readonly Entry[]): string | undefined {
     return entries

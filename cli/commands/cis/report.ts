@@ -42,8 +42,8 @@ export function checksIn(machine: string, json: string): Check[] {
 }
 
 /**
- * Formats the CIS results: totals for each machine, then the failed checks. `unexplained` counts the failures that are
- * not known deviations.
+ * Formats the CIS results: totals for each machine, then the failed checks. `unexplained` counts the checks that failed
+ * for no known reason (see `knownFailures` and `passWhenHardened`).
  */
 export function reportOf(checks: readonly Check[], isHardened: boolean): { text: string; unexplained: number } {
     const counts = [...new Set(checks.map(({ machine }) => machine))].map((name) => {
@@ -63,6 +63,6 @@ export function reportOf(checks: readonly Check[], isHardened: boolean): { text:
         ({ title, machines, reason }) => `${title}\n  on ${machines.join(", ")}\n  ${reason ?? "NOT EXPLAINED"}`,
     );
     const unexplained = failures.filter(({ reason }) => reason === undefined).length;
-    const summary = `${benchmark}: ${failures.length} failed, ${unexplained} of them not explained`;
+    const summary = `${benchmark}: ${failures.length} failed, ${unexplained} of them for no known reason`;
     return { text: [counts.join("\n"), ...lines, summary].join("\n\n"), unexplained };
 }

@@ -9,7 +9,7 @@ main() {
   cd "$folder" || exit
   phase "running kube-bench" >/dev/null
   { tar --extract --gzip --no-same-owner --file "$ARCHIVE" && [[ -d cfg/$BENCHMARK ]] && ./kube-bench version >/dev/null; } ||
-    fail "the archive has no kube-bench for $(uname -m) with cfg/$BENCHMARK" "the archive is for another architecture, or is an older release" \
+    fail "the archive has no kube-bench for $(uname -m), or lacks cfg/$BENCHMARK" "the archive is for another architecture, or is an older release" \
       "use the archive that docs/tasks/hardening.md names"
   HOME=$folder ./kube-bench run --config-dir cfg --benchmark "$BENCHMARK" --targets "$TARGETS" --json
 }

@@ -31,7 +31,7 @@ export class GatewayCluster {
     async check(): Promise<void> {
         if ((await this.get("name", "crd", classes)) === "" || (await this.get("name", classes, gatewayClass)) === "") {
             throw new Error(
-                `the cluster has no GatewayClass ${gatewayClass}; set ingress: traefik and gatewayApi: true, then run npm start`,
+                `the cluster has no GatewayClass ${gatewayClass}; set "ingress: traefik" and "gatewayApi: true", then run npm start`,
             );
         }
         const { items } = JSON.parse(await this.run("get", "ingresses", "--all-namespaces", "--output=json")) as {

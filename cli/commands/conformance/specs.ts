@@ -19,8 +19,8 @@ interface SpecReport {
 }
 
 /**
- * The maximum number of specs in one batch. Results are saved after each batch. Batches are large because each one
- * waits minutes for its slowest spec.
+ * The maximum number of specs in one batch. Results are saved after each batch. Smaller parallel batches would slow the
+ * run down, because the next batch cannot start until the slowest spec has finished, which takes minutes.
  */
 const specsInPart = { parallel: 200, serial: 10 };
 

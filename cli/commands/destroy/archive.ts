@@ -25,8 +25,8 @@ export function savedStateFile({ folder }: Stack): string {
 }
 
 /**
- * Whether to archive the stack's files before deleting them. A local test cluster needs no archive, unless it has
- * encrypted config values, a saved Pulumi state, or backups from an earlier cluster.
+ * Whether to archive the stack's files before deleting them. A stack with `platform: local` is archived only if it has
+ * encrypted config values, an exported Pulumi state (state.json), or backups from an earlier cluster.
  */
 export function needsArchive(stack: Stack, { platform, encryptedKeys, resources }: StackSummary): boolean {
     const hasOrphanedBackups = resources === 0 && existsSync(join(stack.folder, "backups"));
@@ -34,8 +34,8 @@ export function needsArchive(stack: Stack, { platform, encryptedKeys, resources 
 }
 
 /**
- * Saves the exported Pulumi state as state.json, and keeps any previous file under a timestamped name. The state of a
- * half-destroyed stack never replaces state.json; it gets a timestamped name itself.
+ * Saves the exported Pulumi state as state.json, and keeps the previous file as state.older-TIME.json. If an earlier
+ * destroy stopped halfway, state.json is left unchanged and the export is saved as state.partial-TIME.json.
  */
 export function saveState(stack: Stack, exported: string): void {
     const current = parseState(exported);
@@ -57,8 +57,8 @@ export function saveState(stack: Stack, exported: string): void {
 }
 
 /**
- * Copies the stack's files, except unencrypted credentials, to a new archive folder, and prints the folder's contents.
- * Destroying the stack again later does not overwrite this archive.
+ * Copies the stack's files, except unencrypted credentials, to an archive folder, and lists what was archived. Each
+ * call creates a new folder, so earlier archives are never overwritten.
  */
 export function archiveFiles(stack: Stack, wasDestroyed: boolean, keepsCluster = false): void {
     const { folder, file } = stack;
@@ -80,7 +80,7 @@ export function archiveFiles(stack: Stack, wasDestroyed: boolean, keepsCluster =
         ...(hasState ? ["  state.json  the last Pulumi state, with its secrets encrypted"] : []),
         process.env["PULUMI_CONFIG_PASSPHRASE_FILE"] === join(folder, "passphrase")
             ? "  passphrase  decrypts the stack's secrets"
-            : "  (your own passphrase or key is not included; keep it, since it decrypts the stack's secrets)",
+            : "  (your own passphrase or key is not in the archive; you need it to decrypt the stack's secrets)",
         ...(existsSync(join(archive, "backups")) ? ["  backups/    the etcd snapshots"] : []),
         ...(hasState && !keepsCluster
             ? ['To bring the cluster back, see "Undo npm stop" in docs/tasks/state.md.']
@@ -90,8 +90,8 @@ export function archiveFiles(stack: Stack, wasDestroyed: boolean, keepsCluster =
 }
 
 /**
- * Removes `.state/STACK`. If the destroyed stack did not use the file backend in that folder, keeps `backend/` and
- * `passphrase`, which may belong to a different cluster.
+ * Removes `.state/STACK`. If the destroyed stack kept its Pulumi state elsewhere, `backend/` and `passphrase` are left
+ * in that folder, because they may belong to a different cluster.
  */
 export function removeFiles(stack: Stack): void {
     const kept = usesBuiltInBackend(stack) ? [] : ["backend", "passphrase"];

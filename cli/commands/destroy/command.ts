@@ -13,8 +13,8 @@ export const destroyCommand: CommandDefinition = {
         ["--stack prod --keep-cluster", "Stop managing a cluster, and leave it running"],
     ],
     exitCodes: {
-        0: "destroyed, or there was nothing to destroy",
-        1: "a check failed, or you did not confirm (a failure of pulumi itself returns pulumi's exit code)",
+        0: "the cluster was destroyed, or there was nothing to destroy",
+        1: "a check failed, or you did not confirm (if pulumi fails, its exit code is returned instead)",
     },
     errorCode: 1,
     configure: (command) => {

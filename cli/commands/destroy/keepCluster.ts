@@ -5,7 +5,7 @@ import type { Stack } from "../../stack/stack";
 import type { StackSummary } from "../../stack/summary";
 import { saveState } from "./archive";
 
-/** Saves the Pulumi state and removes the stack. Deletes no resource, so nothing runs on any machine. */
+/** Saves the Pulumi state and removes the stack without deleting its resources. The machines are not changed. */
 export async function removeStackOnly(stack: Stack, summary: StackSummary, hasYesFlag: boolean): Promise<void> {
     const question =
         `This archives and removes stack ${stack.qualifiedName}. Its cluster keeps running, and no machine is changed.\n` +

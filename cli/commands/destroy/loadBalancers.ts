@@ -14,7 +14,7 @@ export async function refuseLoadBalancers(stack: Stack, clusterName: string): Pr
     const objects = await listObjects(stack).catch(() => undefined);
     if (objects === undefined) {
         console.error(
-            `the cluster's Services and Ingresses could not be listed; if any had AWS load balancers, delete the load balancers with the tag elbv2.k8s.aws/cluster: ${clusterName}`,
+            `the cluster's Services and Ingresses could not be listed; if any had AWS load balancers, delete the load balancers that have the tag elbv2.k8s.aws/cluster: ${clusterName}`,
         );
         return;
     }
@@ -24,7 +24,7 @@ export async function refuseLoadBalancers(stack: Stack, clusterName: string): Pr
         .map((line) => line.split(" ", 2).join(" "));
     if (owners.length > 0) {
         throw new Error(
-            `AWS has load balancers for ${owners.join(", ")}; the load balancers would outlive the cluster, so nothing was destroyed; delete these Kubernetes objects, then run npm stop again; if their controller is gone, delete the load balancers in AWS and remove the finalizers of these objects`,
+            `AWS has load balancers for ${owners.join(", ")}; the load balancers would outlive the cluster, so nothing was destroyed. Delete these Kubernetes objects, then run npm stop again. If the load balancer controller is no longer running, delete the load balancers in AWS and remove the finalizers of these objects`,
         );
     }
 }

@@ -24,14 +24,14 @@ export interface DestroyOptions extends SourceOptions {
 }
 
 /**
- * Destroys the cluster and removes the stack. The stack's files are archived before they are deleted, except for a
- * local test cluster with nothing worth keeping.
+ * Destroys the cluster, removes the Pulumi stack and deletes the stack's files. If `needsArchive` returns true, the
+ * files are archived first.
  */
 export async function destroy(stack: Stack, options: DestroyOptions): Promise<number> {
     requireProgram(stack, "destroy");
     const found = await findStack(stack, options);
     if (found === undefined) {
-        console.error(`no state of stack ${stack.name} was found, so Pulumi has nothing to destroy`);
+        console.error(`no Pulumi state was found for stack ${stack.name}, so Pulumi has nothing to destroy`);
     }
     const summary = found ?? readSummary(stack, "");
     const keepsCluster = shouldKeepCluster(summary, options);
@@ -110,7 +110,7 @@ async function findStack(stack: Stack, options: DestroyOptions): Promise<StackSu
     // Refuse early: Pulumi would delete unprotected resources before failing at a protected one.
     if (summary.protectedResources !== "") {
         throw new Error(
-            `stack ${stack.name} has protected resources (${summary.protectedResources}), so nothing was destroyed; set deletionProtection to false and run npm start first. If you protected them by hand, use npm run pulumi -- state unprotect`,
+            `stack ${stack.name} has protected resources (${summary.protectedResources}), so nothing was destroyed; set "deletionProtection: false" and run npm start first. If you protected the resources by hand, use npm run pulumi -- state unprotect`,
         );
     }
     return summary;
@@ -123,7 +123,7 @@ async function destroyResources(stack: Stack, summary: StackSummary, { yes }: De
         await refuseLoadBalancers(stack, summary.clusterName || stack.name);
     }
     const question =
-        `This destroys the cluster of stack ${stack.qualifiedName} on platform ${summary.platform}, with etcd's data and the snapshots on its machines. No backup is taken; to take one, run npm run backup first.\n` +
+        `This destroys the cluster of stack ${stack.qualifiedName} on platform ${summary.platform}, including etcd's data and the snapshots on its machines. No backup is taken; to take one, run npm run backup first.\n` +
         `Type the stack's name, ${stack.name}, to destroy it:`;
     if (shouldAsk(summary, yes === true) && !(await isConfirmed(question, stack.name))) {
         throw new Error("not confirmed, so nothing was destroyed");
@@ -144,8 +144,9 @@ async function destroyResources(stack: Stack, summary: StackSummary, { yes }: De
 }
 
 /**
- * Removes containers and networks that an interrupted `pulumi up` created but never saved in the Pulumi state. Call
- * this only if the stack has files in this checkout, because another checkout's containers can have the same label.
+ * Removes containers and networks that an interrupted `pulumi up` created but never saved in the Pulumi state. They are
+ * found by a Docker label that holds the cluster name, and another git checkout may use the same name. So call this
+ * only if `.state/STACK` exists in this checkout.
  */
 async function removeUnrecordedContainers(stack: Stack, { platform, clusterName }: StackSummary): Promise<void> {
     if (platform !== "local" || !(await isDockerRunning())) {

@@ -10,14 +10,14 @@ export const importCommand: StandaloneCommandDefinition = {
         ["init.yaml join.yaml --json", "Convert several files, and print the result as JSON"],
     ],
     exitCodes: {
-        0: "all relevant fields were converted",
+        0: "every field was converted or can safely be left out",
         1: "some fields could not be converted, or have invalid values",
         2: "the input could not be read",
     },
     errorCode: 2,
     configure(command) {
         command
-            .argument("<files...>", "YAML or JSON files; - is standard input")
+            .argument("<files...>", "YAML or JSON files; use '-' to read standard input")
             .option("--json", "print the config keys and the conversion report as one JSON object");
     },
     async runWithoutStack(command) {

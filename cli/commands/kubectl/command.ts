@@ -4,7 +4,7 @@ export const kubectlCommand: CommandDefinition = {
     name: "kubectl",
     summary: "run kubectl on the cluster",
     description:
-        "Runs kubectl with the cluster's kubeconfig, through an SSH tunnel if the API server is private. Put the options below first; everything after them is passed to kubectl.",
+        "Runs kubectl with the cluster's kubeconfig, through an SSH tunnel if the API server is private. This command's own options must come first; all later arguments are passed to kubectl.",
     examples: [
         ["get nodes", "List the nodes"],
         ["--stack prod exec web -- ls /", "Run a command in a pod, using stack prod"],

@@ -39,7 +39,7 @@ export async function addFile(file: NeededFile, { into, from }: Folders): Promis
     const expected = from === undefined ? await vendorsChecksum(file) : checksumsIn(from).get(file.path);
     if (expected === undefined) {
         throw new Error(
-            `${from === undefined ? file.checksums : join(from, checksumFile)} has no checksum for this file`,
+            `${from === undefined ? file.checksums : join(from, checksumFile)} has no checksum for the requested file`,
         );
     }
     const target = join(into, file.path);

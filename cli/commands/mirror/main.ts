@@ -28,7 +28,7 @@ export async function mirror(stack: Stack, given: GivenOptions): Promise<number>
     const config = await readConfig(stack);
     if (usesFolder(config)) {
         throw new Error(
-            `the machines of stack ${stack.name} get their software from a folder, but this command fills only web servers and registries; see docs/closed-networks.md`,
+            `the machines of stack ${stack.name} get their software from a folder, but this command supports only mirrors that are web servers or registries; see docs/closed-networks.md`,
         );
     }
     if (config.mirror === undefined && neededImages(config).every(({ mirrors }) => mirrors.length === 0)) {

@@ -26,7 +26,7 @@ export async function pushImage(
         const archive = from === undefined ? undefined : linkArchive(from, image, folder);
         if (archive !== undefined && image.name === traefikImage && (await isOfflineBuild(archive))) {
             throw new Error(
-                "the archive is an offline build of an older Traefik, which lacks security fixes; run scripts/download-mirror.sh --addons to replace it, or leave out --from",
+                "the image archive contains an older Traefik that was built from source and lacks security fixes; run scripts/download-mirror.sh --addons to replace the archive, or leave out --from",
             );
         }
         const args = copyArguments(image, registry, { archive, authfile });

@@ -8,13 +8,13 @@ export const prepareCommand: CommandDefinition = {
     name: "prepare",
     summary: "install missing tools, then run a program",
     description:
-        "Installs what `up` would install for the stack, then runs a program with that Pulumi CLI first on PATH. " +
+        "Installs the same tools as `up`, then runs a program with the project's Pulumi CLI first on PATH. " +
         "Does not change the stack.",
     examples: [
         ["--offline -- npx mocha test/e2e/cluster.test.ts", "Run tests with software built from source"],
-        ["--list-software amd64 --kubernetes 1.36.4", "List the files and images of a Kubernetes version"],
+        ["--list-software amd64 --kubernetes 1.36.4", "List the files and images needed for Kubernetes 1.36.4"],
     ],
-    exitCodes: { 0: "success", 1: "the preparation failed (if the program runs, its exit code is returned)" },
+    exitCodes: { 0: "success", 1: "installation failed; otherwise the given program's exit code is returned" },
     errorCode: 1,
     isHidden: true,
     configure(command) {
@@ -22,8 +22,8 @@ export const prepareCommand: CommandDefinition = {
         command
             .argument("[program...]", "the program and its arguments, after --")
             .option("--kubernetes <version...>", "also fetch these Kubernetes versions for local clusters")
-            .option("--plugins-on-path", "add the Pulumi plugins built by --offline to PATH")
-            .option("--addons", "make --list-software list only the files and images of the stack's addons")
+            .option("--plugins-on-path", "extend PATH with the Pulumi plugins that --offline builds from source")
+            .option("--addons", "limit --list-software to the files and images of the stack's addons")
             .addOption(
                 new Option(
                     "--list-software <architecture>",

@@ -10,7 +10,7 @@ export function refusalOf(args: readonly string[], stackName: string | undefined
         return `${stackFlag} cannot follow the pulumi subcommand; put --stack NAME first, as in npm run pulumi -- --stack NAME preview, or set PULUMI_STACK=NAME`;
     }
     if (stackName !== undefined && / stack (-.* )?rename /.test(` ${own.join(" ")} `)) {
-        return `stack rename is refused: .state/${stackName} and the default clusterName depend on the stack's name. Nothing was changed. Set clusterName to the cluster's current name, then follow "Rename a stack" in docs/tasks/state.md`;
+        return `stack rename is not allowed: .state/${stackName} and the default clusterName depend on the stack's name. Nothing was changed. Set clusterName to the cluster's current name, then follow "Rename a stack" in docs/tasks/state.md`;
     }
     return undefined;
 }

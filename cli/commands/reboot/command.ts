@@ -22,7 +22,7 @@ export const rebootCommand: CommandDefinition = {
     async run(stack, command) {
         const { all = false } = command.opts<{ all?: boolean }>();
         if (all && command.args.length > 0) {
-            throw new Error(`--all cannot be combined with ${command.args.join(", ")}; give names or --all`);
+            throw new Error(`--all cannot be combined with ${command.args.join(", ")}; give machine names or --all`);
         }
         await (await import("./main.js")).reboot(stack, all ? "all" : command.args);
         return 0;

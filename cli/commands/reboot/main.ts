@@ -49,7 +49,7 @@ async function waitFor(
         const minutes = Math.floor((Date.now() - began) / 60_000);
         if (minutes >= limitMinutes) {
             throw new Error(
-                [`waited ${minutes} min for ${what}; fix the following, then run npm run reboot`, ...seen].join("\n  "),
+                [`waited ${minutes} min for ${what}; fix these issues, then run npm run reboot`, ...seen].join("\n  "),
             );
         }
         if (minutes > lastReported) {

@@ -7,7 +7,6 @@ import { etcdObstacles, isInProgress, obstacles, queueOf } from "./plan";
 /** The steps of one machine's reboot, in order. "request" marks the machine as needing a reboot. */
 export type Action = "request" | "drain" | "reboot" | "uncordon";
 
-/** The cluster operations that `rollingReboot` needs. */
 export interface Rebootable {
     readonly described: Described;
     look(): Promise<Observation>;

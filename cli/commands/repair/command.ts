@@ -14,7 +14,7 @@ export const repairCommand: CommandDefinition = {
     ],
     exitCodes: {
         0: "the cluster is healthy",
-        1: "a problem remains, for example because unapplied changes to the stack blocked its repair",
+        1: "a problem remains, for example because pending configuration changes blocked the repair",
         2: "something could not be checked, or the repair could not start or was not confirmed",
     },
     errorCode: 2,

@@ -3,7 +3,6 @@ import type { EtcdAction } from "./target";
 
 export type Members = readonly (EtcdMember & { readonly name: string })[];
 
-/** The etcd operations that `freeEtcd` needs. */
 export interface Etcd {
     members(): Promise<Members>;
     act(member: string, action: EtcdAction): Promise<void>;
@@ -47,7 +46,7 @@ async function healthyMembers(etcd: Etcd): Promise<Members> {
             return members;
         }
         if (check === mostChecks) {
-            throw new Error(["etcd cannot be defragmented safely; fix this first:", ...problems].join("\n  "));
+            throw new Error(["etcd cannot be defragmented safely; fix these problems:", ...problems].join("\n  "));
         }
         await etcd.pause();
     }
@@ -57,10 +56,10 @@ function problemsOf({ problem, clusterId, alarms, members }: EtcdMember, all: Me
     const hasSilentVoter = members.some(({ id, isLearner }) => !isLearner && !all.some((each) => each.id === id));
     return [
         ...(problem === "" ? [] : [problem]),
-        // etcdctl can only clear all alarms at once.
-        ...alarms.filter(({ name }) => name !== "NOSPACE").map(({ name }) => `etcd has the alarm ${name}`),
+        // Any other alarm blocks the repair, because etcdctl would clear it together with NOSPACE.
+        ...alarms.filter(({ name }) => name !== "NOSPACE").map(({ name }) => `etcd has an active ${name} alarm`),
         ...(all.some((each) => each.clusterId !== "" && clusterId !== "" && each.clusterId !== clusterId)
-            ? ["another member belongs to a different cluster"]
+            ? ["the etcd members report different cluster IDs"]
             : []),
         ...(hasSilentVoter ? ["a voting member does not respond"] : []),
     ];

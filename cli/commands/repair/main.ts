@@ -41,7 +41,7 @@ export async function repair(stack: Stack, { yes, dryRun }: RepairOptions): Prom
 
 async function ask(): Promise<true> {
     if (!isatty(0)) {
-        throw new Error("nothing was changed, because there is no terminal to confirm on; run npm run repair -- --yes");
+        throw new Error("nothing was changed, because confirming requires a terminal; run npm run repair -- --yes");
     }
     if (!(await isConfirmed("Type yes to make these repairs:", "yes"))) {
         throw new Error("not confirmed, so these repairs were not made");

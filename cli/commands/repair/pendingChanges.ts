@@ -16,7 +16,8 @@ export function pendingChanges({ steps, plan }: Preview): string[] {
             deletes?: string[];
         };
         const inputs = [...Object.keys({ ...adds, ...updates }), ...deletes];
-        // The inputs of the sysctl Commands contain the preceding Command's ID, so they change whenever it reruns.
+        // A Command resource that sets sysctls has the preceding Command's ID as an input. Rerunning the preceding
+        // Command therefore updates the sysctl Command too.
         const isFollower = /-sysctls(-globs)?$/.test(urn) && op === "update";
         const isRerun = op.includes("replace") && rerunnable.test(urn) && inputs.every((name) => name === "triggers");
         const isStep = typeOf(urn).startsWith("command:") && /kubeadm:(index|platforms):/.test(urn);

@@ -17,8 +17,8 @@ export function planRepair(findings: readonly Finding[], attempted: readonly Fin
         if (fix.kind !== "machine") {
             return order.indexOf(fix.kind);
         }
-        // If the Node was deleted, start its kubelet only after its pod network is reset, or the kubelet would register
-        // the Node too early.
+        // If the Node object was deleted, reset the machine's pod network before starting the kubelet. Otherwise the
+        // kubelet would re-register the Node before the reset.
         return order.indexOf(fix.target === "kubelet" && deleted.includes(fix.machine) ? "node" : fix.action);
     };
     return [...new Map(fixes.map((fix) => [JSON.stringify(fix), fix])).values()].sort(

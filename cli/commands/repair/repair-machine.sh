@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Performs one repair on a machine. Used for problems that cannot be fixed by rerunning the setup scripts.
+# Repairs one problem on a machine, in cases where rerunning the setup scripts would not fix it.
 : "${DO:?}" "${TARGET?}"
 
 main() {

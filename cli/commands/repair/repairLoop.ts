@@ -2,7 +2,6 @@ import { exitCodes, type Finding, findingsText, healthOf } from "../../health/fi
 import type { Fix } from "../../health/fix";
 import { describeFix, planRepair } from "./plan";
 
-/** The cluster operations that `repairLoop` needs. */
 export interface Repairable {
     check(): Promise<readonly Finding[]>;
     /** Asks the user for confirmation. If it returns false, the repair stops without changing anything. */

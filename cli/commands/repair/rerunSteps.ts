@@ -24,13 +24,13 @@ export async function rerunSteps(steps: readonly string[], paths: readonly strin
     const urns = steps.flatMap((step) => described.inventory?.urnOf(step) ?? []);
     const objects = described.inventory?.objects.filter(({ path }) => paths.includes(path)) ?? [];
     if (objects.some(({ manager }) => manager === "kubeadm")) {
-        // Without these checksum annotations, settle.sh reruns kubeadm's phases the next time it runs on a control
-        // plane, whether in this repair or in a later update.
+        // Remove the checksum annotations to make settle.sh rerun kubeadm's phases. That happens the next time the
+        // script runs on a control plane, either in this repair or in a later update.
         await patchObject(access, pathOf(stubOf("ConfigMap", "kubeadm-config")), () =>
             withoutAnnotations("pulumi-kubeadm/described", "pulumi-kubeadm/addons"),
         );
     }
-    say("Checking that the stack has no other changes.");
+    say("Checking that the stack has no pending changes besides the repair.");
     await openStack(stack);
     await recoverFromKill(stack);
     await refuseOtherChanges(target, urns);
@@ -57,7 +57,7 @@ async function refuseOtherChanges({ stack }: Target, urns: readonly string[]): P
         throw new Error(
             `the repair did not run pulumi up, because the update would also change ${pending.slice(0, 3).join(", ")}${pending.length > 3 ? " and more" : ""}.\n` +
                 "To see those changes, run npm run review. Revert or apply them, then repair again.\n" +
-                `If that update fails because of the unrepaired problems, run: npm start --${flags}`,
+                `If applying them fails because of the unrepaired problems, run: npm start --${flags}`,
         );
     }
 }

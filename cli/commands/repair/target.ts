@@ -20,7 +20,7 @@ const script = new Script("cli/commands/repair/repair-machine.sh");
 export function machineNamed({ machines }: Described, name: string): DescribedMachine {
     const machine = machines.find((each) => each.name === name);
     if (machine === undefined) {
-        throw new Error(`the stack has no machine ${name}`);
+        throw new Error(`the stack has no machine named ${name}`);
     }
     return machine;
 }

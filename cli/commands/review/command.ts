@@ -22,7 +22,7 @@ export const reviewCommand: CommandDefinition = {
     configure: (command) => {
         for (const option of [
             new Option("--json", "print JSON"),
-            new Option("--markdown", "print a comment for a pull request"),
+            new Option("--markdown", "print the review as Markdown, for use as a pull request comment"),
             new Option("--gitlab", "print the review as Markdown, and post it to the merge request of this GitLab job"),
             new Option("--against <file>", "check that the update still matches this saved review"),
         ]) {

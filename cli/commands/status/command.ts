@@ -11,7 +11,7 @@ export const statusCommand: CommandDefinition = {
     examples: [
         ["--stack prod", "Show the health of nodes, etcd, load balancers and certificates"],
         ["--json --certificate-days 60", "Print JSON, and report certificates that expire within 60 days"],
-        ["--upgrade-to 1.37.3", "Also report what would block an upgrade to that version"],
+        ["--upgrade-to 1.37.3", "Also report what would block an upgrade to Kubernetes 1.37.3"],
         ["--format prometheus", "Print metrics for the textfile collector of node_exporter"],
     ],
     exitCodes: { 0: "healthy", 1: "something is wrong", 2: "no problem was found, but something could not be checked" },

@@ -76,7 +76,7 @@ export interface MemberRow {
     readonly state: "leader" | "follower" | "learner" | "down" | "unknown";
     readonly version: string;
     readonly sizeBytes: number;
-    /** The size at which etcd rejects writes. */
+    /** The database size at which etcd starts to reject writes. */
     readonly quotaBytes: number;
     readonly alarms: readonly string[];
 }

@@ -20,7 +20,7 @@ import type { Observation } from "../../health/observation";
 
 /** The status of a cluster, as `--json` prints it. */
 export interface Status {
-    /** The version of this format. */
+    /** The schema version of the `status --json` output. */
     readonly schema: 1;
     readonly stack: string;
     readonly cluster: string;

@@ -14,7 +14,6 @@ export function text(status: Status): string {
     return `${parts.filter((part) => part !== "").join("\n\n")}\n`;
 }
 
-/** A one-line summary. */
 export function summary({ findings }: Pick<Status, "findings">): string {
     const count = (severity: Severity): number => findings.filter((finding) => finding.severity === severity).length;
     const [wrong, unknown] = [count("wrong"), count("unknown")];

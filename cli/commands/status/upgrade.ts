@@ -23,8 +23,8 @@ export function upgradeFindings(to: string, facts: Facts, described: Described, 
             ? `${name} runs etcd ${version}, and at least ${etcdMinimum} is required; run npm start before you change kubernetesVersion`
             : [];
     });
-    // The stack outputs omit secret settings, such as `files`, so validating them gives false errors. To filter those
-    // out, ignore any error that also occurs with the running Kubernetes version.
+    // The settings come from the stack outputs, which omit secret settings such as `files`. That causes false
+    // validation errors, so ignore any error that also occurs with the running Kubernetes version.
     const withoutVersions = (text: string): string => text.replaceAll(/\b1\.\d+[\w.-]*/g, "");
     const known = settingProblems(facts, from).map(withoutVersions);
     const settings = settingProblems(facts, to).filter((text) => !known.includes(withoutVersions(text)));

@@ -17,7 +17,7 @@ export function readReviewed(file: string, stack: Stack, [flag]: readonly string
         throw new Error(`--reviewed: ${file || '""'} cannot be read; create it with npm run review -- --save FILE`);
     }
     if (flag !== undefined) {
-        throw new Error(`${flag} cannot be combined with --reviewed: the review covers the whole update`);
+        throw new Error(`${flag} cannot be combined with --reviewed: it could alter the reviewed update`);
     }
     return readReview(file, stack.name);
 }
@@ -46,7 +46,7 @@ export async function confirmUpdate(stack: Stack, flags: readonly string[]): Pro
     if (review.refused.length > 0) {
         throw new ReportedError(1);
     }
-    const question = `Part of this update of stack ${stack.name} cannot be undone. Type yes to apply it:`;
+    const question = `Some of these changes to stack ${stack.name} cannot be undone. Type yes to apply the update:`;
     if (review.happens.some(({ isFinal }) => isFinal) && !(await isConfirmed(question, "yes"))) {
         throw new Error("not confirmed, so nothing was changed");
     }

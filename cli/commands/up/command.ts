@@ -14,7 +14,7 @@ export const upCommand: CommandDefinition = {
     ],
     exitCodes: {
         0: "the cluster is up to date",
-        1: "a check failed, or you did not confirm (a failure of pulumi itself returns pulumi's exit code)",
+        1: "a check failed, or you did not confirm (if pulumi fails, its exit code is returned instead)",
     },
     errorCode: 1,
     configure: (command) => {

@@ -37,7 +37,7 @@ export async function refuseUnrecordedContainers(stack: Stack, summary: StackSum
     const cluster = summary.clusterName || stack.name;
     if ((await dockerObjects("containers", cluster)).length > 0) {
         throw new Error(
-            `the state of stack ${stack.name} is missing: Docker has containers of the cluster ${cluster}, but the selected Pulumi backend has no record of them. They were not touched. Use the checkout or backend that created them, restore the state (docs/tasks/state.md), or set another clusterName`,
+            `the state of stack ${stack.name} is missing: Docker has containers of the cluster ${cluster}, but the selected Pulumi backend has no record of them. The containers were not touched. You can switch to the checkout or backend that created them, restore the state (docs/tasks/state.md), or set another clusterName`,
         );
     }
 }

@@ -44,7 +44,7 @@ export async function up(stack: Stack, options: UpOptions, args: readonly string
         await confirmUpdate(stack, flags);
     }
     if (isFirstRun && !isAdopted(summary)) {
-        say("All software is installed. Pulumi now creates the cluster, which takes about 2 min:");
+        say("This computer is ready. Pulumi now creates the cluster, which takes about 2 min:");
     }
     // With policies enabled, run a preview first. Otherwise a violation would stop `pulumi up` halfway.
     const preview = reviewed === undefined && hasPolicies(stack) ? [] : ["--skip-preview"];
@@ -66,7 +66,7 @@ function isAdopted({ values }: StackSummary): boolean {
     return values["adoption"] !== undefined;
 }
 
-/** Runs all checks, installs what is missing, and creates the stack. */
+/** Runs the preflight checks, installs missing tools on this computer, and creates the Pulumi stack if needed. */
 async function prepare(
     stack: Stack,
     options: UpOptions,

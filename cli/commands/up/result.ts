@@ -32,8 +32,8 @@ export async function showResult(stack: Stack): Promise<void> {
     const [edit, stop] =
         cluster.facts.adoption === "observe"
             ? [
-                  "manage      updates do not change the nodes yet; set adoption to manage in",
-                  `detach      ${npm} stop, which leaves the cluster running`,
+                  "manage      updates do not change the nodes yet; to allow that, set `adoption: manage` in",
+                  `detach      ${npm} stop (removes the stack, but leaves the cluster running)`,
               ]
             : ["change      edit", `stop        ${npm} stop`];
     console.log(`

@@ -5,7 +5,6 @@ import type { Rule } from "./rule";
 
 const dayMilliseconds = 24 * 60 * 60 * 1000;
 
-/** Whole days from one time to another. */
 export function daysBetween(from: Date, to: Date): number {
     return Math.floor((to.getTime() - from.getTime()) / dayMilliseconds);
 }
@@ -48,7 +47,7 @@ function expiry(days: number, end: Date): string {
 
 /** How to renew a certificate, by its path. The first match applies. */
 const renewals: readonly (readonly [RegExp, string])[] = [
-    [/^kubeconfig$/, "to reissue the certificate, run npm start in the last month before it expires"],
+    [/^kubeconfig$/, "to reissue the certificate, run npm start when it has less than a month left"],
     [
         /\/kubelet-[a-z]+-current\.pem$/,
         "the kubelet should renew this certificate automatically; to see why it has not, run journalctl -u kubelet",
@@ -56,7 +55,7 @@ const renewals: readonly (readonly [RegExp, string])[] = [
     [/\/(?:[a-z-]*-)?ca(?:-signer)?\.crt$/, "rotate all keys before the CA expires (docs/tasks/keys.md)"],
     [
         /^\/etc\/kubernetes\/(?:pki\/(?:kubelet|apiserver|apiserver-[a-z]+-client|front-proxy-client|etcd\/[a-z-]+)\.crt|[a-z-]+\.conf)$/,
-        "run npm start to renew certificates that expire within renewCertificatesBefore days",
+        "run npm start to renew certificates that expire within the number of days set in renewCertificatesBefore",
     ],
     [/^\/etc\/kubernetes\//, "kubeadm does not manage this certificate; replace it yourself"],
 ];

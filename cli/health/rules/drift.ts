@@ -20,7 +20,7 @@ export const driftRule: Rule = ({ machines }, seen) =>
                     severity: "note",
                     section: "drift",
                     subject,
-                    what: "cannot be checked for drift, because no file checksums are saved on it",
+                    what: "cannot be checked for drift, because the machine has no saved file checksums",
                     repair: "the checksums will be saved the next time npm start reconfigures this machine",
                 },
             ];

@@ -59,7 +59,7 @@ function memberFindings(subject: string, { machines, etcdVersion }: Described, s
     }
     if (member.sizeBytes > quotaWarningRatio * member.quotaBytes) {
         const percent = Math.round((100 * member.sizeBytes) / member.quotaBytes);
-        const advice = "if that frees too little, delete objects or raise quota-backend-bytes in etcdExtraArgs";
+        const advice = "if etcd is still too full, delete objects or raise quota-backend-bytes in etcdExtraArgs";
         findings.push({
             ...finding,
             what: `etcd's database is ${percent} % of its quota`,
@@ -77,14 +77,14 @@ function alarmFindings(answering: readonly [string, EtcdMember][]): Finding[] {
         severity: "wrong",
         section: "etcd",
         subject: memberList(answering)?.find(({ id }) => id === memberId)?.name ?? `member ${hex(memberId)}`,
-        what: `etcd has the alarm ${name}`,
+        what: `etcd has raised the alarm ${name}`,
         ...(name === "NOSPACE"
             ? repairedBy([{ kind: "etcd" }])
             : { repair: "this member's data is damaged; replace its machine (docs/tasks/replace.md)" }),
     }));
 }
 
-/** The number of voting members according to the first member that responds, or else the configured number. */
+/** The number of voting etcd members. Falls back to the configured member count if no member responds. */
 export function voters(described: Described, seen: Observation): number {
     const members = memberList(answeringMembers(described, seen));
     return members?.filter(({ isLearner }) => !isLearner).length ?? described.etcdMembers.length;
@@ -108,7 +108,7 @@ function listFindings({ etcdMembers }: Described, answering: readonly [string, E
             ...finding,
             subject,
             what: "is not a member of etcd",
-            repair: "run npm start to add the member; if the node has already joined the cluster, replace its machine, which deletes its etcd snapshots and can lose its local volumes",
+            repair: "run npm start to add the member; if the node has already joined the cluster, replace its machine, which deletes its etcd snapshots and may destroy its local volumes",
         }));
     const unexpected = members
         .filter(({ name }) => !etcdMembers.includes(name))
@@ -117,7 +117,7 @@ function listFindings({ etcdMembers }: Described, answering: readonly [string, E
             subject: name === "" ? `member ${hex(id)}` : name,
             what:
                 name === ""
-                    ? "is a member of etcd that never started"
+                    ? "is a member of etcd, but has never started"
                     : "is a member of etcd, but not in the configuration",
             repair: `if the member is left over from an earlier machine, run this on ${answering[0]?.[0] ?? ""}: env $(cat /usr/local/lib/pulumi-kubeadm/etcd-snapshot.conf) etcdctl member remove ${hex(id)}`,
         }));
@@ -132,7 +132,7 @@ function listFindings({ etcdMembers }: Described, answering: readonly [string, E
     return [...missing, ...unexpected, ...learners];
 }
 
-/** Reports members with different leaders or cluster ids, since they do not hold the same data. */
+/** Reports etcd members that disagree on the leader or the cluster id, which means that their data may differ. */
 function disagreements(answering: readonly [string, EtcdMember][]): Finding[] {
     const finding = { severity: "wrong", section: "etcd", subject: "cluster" } as const;
     const repair = "check the etcd logs and the network between the members";

@@ -18,7 +18,7 @@ const runtimeFiles = [
 /** Files that flannel's pod writes when it starts. */
 const flannelFiles = ["/etc/cni/net.d/10-flannel.conflist", "/opt/cni/bin/flannel", "/run/flannel/subnet.env"];
 
-/** What inspect.sh should look for on a machine, in addition to the files whose checksums are recorded there. */
+/** The files that must exist on a machine and the kernel parameters that must be set. inspect.sh reports on both. */
 export interface Expectations {
     readonly files: readonly string[];
     readonly sysctls: Readonly<Record<string, string>>;

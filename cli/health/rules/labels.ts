@@ -16,7 +16,7 @@ export function requiredSettings({ inventory }: Described, { name, role }: Descr
     return { labels: { ...ofRole, ...labels }, taints };
 }
 
-/** Reports configured labels and taints that a Node lacks. Any others belong to the user. */
+/** Reports configured labels and taints that are missing from a Node. Extra labels and taints are ignored. */
 export const labelRule: Rule = (described, seen) =>
     nodesOf(described).flatMap((machine): Finding[] => {
         const live = valueOf(seen.api)?.nodes.find(({ name }) => name === machine.name)?.registration;

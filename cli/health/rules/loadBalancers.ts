@@ -25,7 +25,7 @@ export const loadBalancerRule: Rule = ({ machines }, seen) => {
                 .map(({ name, state, check }) => ({
                     ...finding,
                     what: `does not route to ${name}: ${state}${check === "" ? "" : `, ${check}`}`,
-                    repair: `check the API server on ${name}, and that the load balancer can reach its port 6443`,
+                    repair: `check the API server on ${name}, and make sure that the load balancer can reach it on port 6443`,
                 }));
             const names = report.backends.map(({ name }) => name);
             const missing = controlPlanes

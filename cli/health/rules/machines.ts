@@ -16,8 +16,8 @@ export const machineRule: Rule = (described, seen) =>
 
 /** For each role, a warning about the data that is lost if an unreachable machine is replaced. */
 const loss: Readonly<Record<DescribedMachine["role"], string>> = {
-    "control-plane": "; replacing the machine deletes its etcd snapshots and can lose its local volumes",
-    worker: "; replacing the machine can lose its local volumes",
+    "control-plane": "; replacing the machine deletes its etcd snapshots and may destroy its local volumes",
+    worker: "; replacing the machine may destroy its local volumes",
     etcd: "; replacing the machine deletes its etcd snapshots",
     "load-balancer": "",
     bastion: "",

@@ -75,7 +75,7 @@ function unlistedNodes(described: Described, nodes: readonly NodeObject[], at: D
                 if (at.getTime() - node.since.getTime() < changeMilliseconds) {
                     return [];
                 }
-                const repair = `check the instance's console output; if the instance is terminated: ${removal}`;
+                const repair = `check the instance's console output; if the instance has been terminated, run ${removal}`;
                 return [{ ...finding, what: notReady(node), repair }];
             }
             const version = nodesOf(described).find(({ role }) => role === "control-plane")?.version;
@@ -109,7 +109,7 @@ function shutdown({ name: subject }: DescribedMachine, seen: Observation): Findi
         section: "nodes",
         subject,
         what: "shutdownGracePeriod is set, but graceful node shutdown is not active",
-        repair: "run systemctl restart kubelet on the machine; if that does not help, see journalctl -u kubelet --grep shutdown",
+        repair: "run systemctl restart kubelet on the machine; if that does not help, look for the cause with journalctl -u kubelet --grep shutdown",
     };
     return reportOf(seen, subject)?.delaysShutdown === false ? [finding] : [];
 }
@@ -149,7 +149,7 @@ function conditions(described: Described, nodes: readonly NodeObject[], seen: Ob
             ...finding,
             severity: "note",
             what: "accepts no new pods (cordoned)",
-            repair: `to allow new pods: npm run kubectl -- uncordon ${subject}`,
+            repair: `to allow new pods, run npm run kubectl -- uncordon ${subject}`,
         };
         return [
             ...(node.isReady ? [] : [broken]),
@@ -202,7 +202,7 @@ function components({ name: subject, role }: DescribedMachine, seen: Observation
     }
     return componentNames.flatMap((component): Finding[] => {
         const found = report.components.find(({ name }) => name === component);
-        const repair = `its logs are on the machine, in /var/log/pods/kube-system_${component}-${subject}_*`;
+        const repair = `check the logs on the machine, in /var/log/pods/kube-system_${component}-${subject}_*`;
         const what = `${component} ${found === undefined ? "is not running" : "is not ready"}`;
         return found?.isReady === true ? [] : [{ severity: "wrong", section: "nodes", subject, what, repair }];
     });

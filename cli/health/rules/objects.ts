@@ -30,13 +30,13 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
     }
     if ("problem" in objects) {
         const what = `the addons could not be read: ${objects.problem}`;
-        return [{ ...drift, severity: "unknown", what, repair: "check the API servers", preventsRepair: true }];
+        return [{ ...drift, severity: "unknown", what, repair: "check API server health", preventsRepair: true }];
     }
     const live = objects.value;
     const serial = Number(live.get(statePath)?.data?.["serial"] ?? 0);
     if (serial > inventory.serial) {
-        const what = `this Pulumi state is outdated: it has serial ${inventory.serial}, and the cluster has ${serial}`;
-        return [{ ...drift, what, repair: "use the latest state (docs/tasks/protection.md)", preventsRepair: true }];
+        const what = `this Pulumi state is outdated: its serial (revision number) is ${inventory.serial}, but the cluster was last updated from serial ${serial}`;
+        return [{ ...drift, what, repair: "use the latest copy (docs/tasks/protection.md)", preventsRepair: true }];
     }
     return [
         ...inventory.objects
@@ -48,8 +48,9 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
 };
 
 /**
- * Whether an object should exist. The bundled metrics-server is skipped if the cluster has another one. Per-node
- * CoreDNS is skipped if CoreDNS is scaled to 0 or has a PodDisruptionBudget that does not work with DaemonSets.
+ * Whether an object should exist. The bundled metrics-server is not installed if the cluster has another one. The
+ * CoreDNS DaemonSet is not installed if the CoreDNS Deployment is scaled to 0, or if CoreDNS has a PodDisruptionBudget
+ * without an integer minAvailable (the only form that works with DaemonSets).
  */
 function isExpected({ step }: OwnedObject, live: Objects): boolean {
     if (step.startsWith("metrics-server-")) {

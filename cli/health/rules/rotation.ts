@@ -11,8 +11,8 @@ export const rotationRule: Rule = ({ unfinishedRotation }) => {
             severity: "note",
             section: "certificates",
             subject: "cluster",
-            what: `the key rotation to version ${version} is in phase ${phase}, so the old keys are still accepted`,
-            repair: `set rotation.phase to ${phase === "trust" ? "sign" : "finish"}, then run npm run review and npm start (docs/tasks/keys.md)`,
+            what: `the key rotation to version ${version} is unfinished (phase ${phase}), so the old keys are still accepted`,
+            repair: `set rotation.phase to "${phase === "trust" ? "sign" : "finish"}", then run npm run review and npm start (docs/tasks/keys.md)`,
         },
     ];
 };

@@ -6,7 +6,7 @@ import type { Observation } from "../observation";
 export interface Limits {
     /** Report certificates that expire in fewer than this many days. */
     readonly certificateDays: number;
-    /** The Kubernetes version of a planned upgrade. Anything that would block it gets the severity "wrong". */
+    /** The Kubernetes version of a planned upgrade. Anything that would block the upgrade is reported as a problem. */
     readonly upgradeTo?: string;
 }
 

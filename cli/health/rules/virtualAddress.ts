@@ -25,6 +25,6 @@ function wrong(what: string): Finding {
         section: "cluster",
         subject: "cluster",
         what,
-        repair: "allow VRRP (IP protocol 112) between the machines that share the address, and see journalctl -u keepalived on them",
+        repair: "allow VRRP (IP protocol 112) between the machines that share the address; for details, run journalctl -u keepalived on each machine",
     };
 }

@@ -6,7 +6,7 @@ import { dirname } from "node:path";
 import { type DockerNetwork, parseRoutes, type Route } from "./network";
 import type { Folder } from "./room";
 
-/** The timeout of a docker command. */
+/** How long to wait for a docker command to finish. */
 const timeoutMilliseconds = 10_000;
 const mebibyte = 2 ** 20;
 
@@ -50,7 +50,6 @@ function docker(...args: readonly string[]): string[] {
     }
 }
 
-/** The routes of this computer. */
 export function routes(): Route[] {
     return parseRoutes(readFileSync("/proc/net/route", "utf8"));
 }

@@ -36,8 +36,8 @@ export async function localFindings(
 }
 
 /**
- * Reports that the cluster's containers exist, but this folder has no Pulumi state for them. `pulumi up` would replace
- * them.
+ * Reports that the cluster's containers exist although the project folder has no Pulumi state. Running `pulumi up`
+ * would replace the containers.
  */
 function unrecordedMachines(cluster: string, own: readonly Container[]): Finding {
     const text =

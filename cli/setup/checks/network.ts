@@ -43,11 +43,11 @@ export function subnetFindings(localSubnet: string, networks: Networks): Finding
     }
     return routesTo(subnet, networks).map(({ to, device }) => ({
         isProblem: false,
-        text: `localSubnet: while the cluster runs, ${localSubnet} shadows part of the route to ${to} on ${device}`,
+        text: `localSubnet: while the cluster runs, ${localSubnet} takes precedence over part of this computer's route to ${to} on ${device}`,
     }));
 }
 
-/** Why this subnet would make the machines, or other hosts, unreachable. */
+/** Describes how `subnet` conflicts with this computer's networks; undefined if there is no conflict. */
 function conflict(subnet: Subnet, networks: Networks): string | undefined {
     const isIn = (address = "0.0.0.0"): boolean => overlap(subnet, parseSubnet(`${address}/32`));
     for (const { name, subnets } of networks.ofDocker) {

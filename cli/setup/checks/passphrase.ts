@@ -5,8 +5,8 @@ import { readIfPresent, variable } from "../../stack/files";
 import type { Stack } from "../../stack/stack";
 
 /**
- * Reports a missing or unreadable passphrase for the stack's secrets. For an existing stack on a terminal, a missing
- * passphrase is fine, because Pulumi prompts for it.
+ * Reports a missing or unreadable passphrase for the stack's secrets. A missing passphrase is accepted if the stack
+ * exists and the command runs in a terminal, because Pulumi then prompts for it.
  */
 export function passphraseProblem(stack: Stack, isTerminal: boolean): string | undefined {
     if ("PULUMI_CONFIG_PASSPHRASE" in process.env) {
@@ -14,7 +14,7 @@ export function passphraseProblem(stack: Stack, isTerminal: boolean): string | u
     }
     const file = variable("PULUMI_CONFIG_PASSPHRASE_FILE");
     if (file !== undefined) {
-        return isReadable(file) ? undefined : `PULUMI_CONFIG_PASSPHRASE_FILE is ${file}, which cannot be read`;
+        return isReadable(file) ? undefined : `PULUMI_CONFIG_PASSPHRASE_FILE points to ${file}, which cannot be read`;
     }
     const backend = userBackend(stack);
     const settings = parseDocument(readIfPresent(stack.file));

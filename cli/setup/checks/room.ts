@@ -13,7 +13,7 @@ export interface Room {
 /** A folder that setup writes to, with the disk space that it needs and the space that is free. */
 export interface Folder {
     readonly path: string;
-    /** Identifies the disk. */
+    /** The device number of the file system that contains the folder. */
     readonly device: number;
     readonly freeMebibytes: number;
     readonly neededMebibytes: number;
@@ -23,7 +23,7 @@ export interface Folder {
 const controlPlane = { cpus: 2, memoryMebibytes: 1700 };
 /** The free disk space that a machine needs to become a node, in MiB. */
 export const nodeDisk = 2048;
-/** The approximate memory use of the operating system and of each machine, in MiB. */
+/** Approximate memory use in MiB: `system` is this computer's OS, and the other entries are per machine. */
 const memory = { system: 1024, "control-plane": 1280, worker: 512, etcd: 256 };
 
 /** Checks the CPUs, memory and disk space for a cluster that is not running yet. */
@@ -52,7 +52,7 @@ export function diskFindings(folders: readonly Folder[]): Finding[] {
         const paths = here.map(({ path }) => path).join(" and ");
         return problemIf(
             free < needed,
-            `${gigabytes(free)} of disk free for ${paths}; ${gigabytes(needed)} are needed`,
+            `${gigabytes(free)} of free disk space for ${paths}; ${gigabytes(needed)} are needed`,
         );
     });
 }

@@ -12,7 +12,7 @@ import { messageOf } from "../../../config/values/readers";
 /** A stack file, validated without running Pulumi. */
 export interface StackFile {
     readonly problems: readonly string[];
-    /** Absent if there are problems, or if the file does not hold the whole configuration. */
+    /** Absent if validation failed, or if part of the configuration cannot be read from the stack file. */
     readonly config?: ClusterConfig;
 }
 
@@ -49,7 +49,7 @@ export function readStackFile(stack: string, saved: string): StackFile {
     }
 }
 
-/** Whether a stack file gives a key a value, even if the configuration is invalid. */
+/** Whether the config key `name` is set in a stack file. Works even if the configuration is invalid. */
 export function hasValue(text: string, name: string): boolean {
     try {
         return ownEntries(parseAsEngine(withUnixLineEnds(text))).some(
@@ -72,7 +72,7 @@ function ownEntries(file: unknown): [string, unknown][] {
 /** Parses YAML with Pulumi's rules for numbers. A number that JavaScript would round stays a string of digits. */
 function parseAsEngine(text: string): unknown {
     const document = parseDocument(text, { merge: true });
-    // Pulumi reads only the first document. `misplacedKeys` reports keys in the others.
+    // Allow multiple YAML documents. Pulumi reads only the first, and `misplacedKeys` reports keys in later ones.
     const error = document.errors.find(({ code }) => code !== "MULTIPLE_DOCS");
     if (error !== undefined) {
         throw new Error(describeYamlError(text, error));

@@ -16,7 +16,7 @@ export interface FieldNote {
 
 /** The result of an import, as `--json` prints it. */
 export interface Conversion {
-    /** Configuration keys without the project prefix. */
+    /** The resulting stack configuration. Its keys omit the Pulumi project prefix. */
     readonly config: Settings;
     /** Fields that need no config key, because the cluster would be the same without them. */
     readonly unneeded: readonly FieldNote[];
@@ -63,8 +63,8 @@ function mapFields(fields: SourceDocument["fields"], mappings: Mappings, prefix:
     return Object.entries(fields).flatMap(([name, value]) => {
         const field = `${prefix}${name}`;
         const isListed = Object.hasOwn(mappings, field);
-        // Skip empty kubeadm fields, which mean "unset". Keep empty values that are passed on to a component, such as
-        // the kubelet's `resolvConf: ""`.
+        // kubeadm treats its own empty fields as unset, so skip them. In the settings of other components an empty
+        // value can be meaningful, such as the kubelet's `resolvConf: ""`, so it is kept.
         if (value === null || (isListed && (value === "" || isDeepStrictEqual(value, {})))) {
             return [];
         }

@@ -25,7 +25,7 @@ const configMapKeys = ["ClusterConfiguration", "kubelet", "config.conf"];
 export function parseDocuments(text: string): SourceDocument[] {
     const documents = parseYaml(text).flatMap(unwrap);
     if (!documents.some(({ kind }) => apiVersions.has(kind))) {
-        throw new Error(`has no document of kind ${[...apiVersions.keys()].join(", ")}`);
+        throw new Error(`has no YAML document of any supported kind: ${[...apiVersions.keys()].join(", ")}`);
     }
     return documents;
 }
@@ -42,7 +42,7 @@ function parseYaml(given: string): Json[] {
         }
         visit(document, {
             Scalar: (_, node) => {
-                // Keep the digits of a long id, which JavaScript would round.
+                // Keep very large numbers, such as numeric ids, as strings, because JavaScript would round them.
                 if (typeof node.value === "number" && !(Math.abs(node.value) <= Number.MAX_SAFE_INTEGER)) {
                     node.value = node.source;
                 }

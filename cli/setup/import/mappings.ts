@@ -52,14 +52,16 @@ function skipped(reason: string): Mapping {
 const ownTokens = unneeded("each node gets its own short-lived bootstrap token");
 const ownKeys = unneeded("the stack creates the CAs and sends them to the control planes");
 const ownTimeouts = unneeded("pulumi-kubeadm sets its own timeouts");
-const nodeAddress = skipped('is the machine\'s address; on platform hosts, set it in the "hosts" key');
+const nodeAddress = skipped(
+    'is always set to the machine\'s address; with "platform: hosts", set that address in the "hosts" key',
+);
 const imageTag = skipped("is determined by kubernetesVersion");
 const imageRepository = skipped("cannot be set per image; use imageRepository or registryMirrors");
 const containerdSocket = always(...containerdEndpoints);
 const withoutKubeProxy: Outcome = {
     to: ["kubeProxyMode"],
     value: "none",
-    note: "also sets cni: none; install a pod network that replaces kube-proxy, or set cni: cilium",
+    note: "the import also sets `cni: none`; install a pod network that replaces kube-proxy, or set `cni: cilium`",
 };
 
 const cluster: Mappings = {
@@ -84,7 +86,7 @@ const cluster: Mappings = {
                 to(
                     `extraVolumes.${pod}`,
                     undefined,
-                    "the files to mount are not imported; put them on each control plane, or use controlPlaneFiles",
+                    "the mounted files are not imported; copy them to each control plane, or add them to controlPlaneFiles",
                 ),
             ],
         ]),
@@ -115,7 +117,7 @@ const cluster: Mappings = {
  * named `node`.
  */
 function registration(role: "controlPlane" | "worker", node: string): Mappings {
-    const forRole = `now applies to all ${role === "worker" ? "nodes of the default worker pool" : "control planes"}`;
+    const forRole = `will apply to all ${role === "worker" ? "nodes of the default worker pool" : "control planes"}`;
     return {
         bootstrapTokens: ownTokens,
         discovery: ownTokens,
@@ -141,7 +143,7 @@ function registration(role: "controlPlane" | "worker", node: string): Mappings {
         "nodeRegistration.kubeletExtraArgs.node-labels": to(`${role}Labels`, labelsOfFlag, forRole),
         "nodeRegistration.kubeletExtraArgs.provider-id": to(`nodes.${node}.kubeletExtraArgs.*`),
         "nodeRegistration.kubeletExtraArgs.register-with-taints": to(`${role}Taints`, taintList, forRole),
-        "nodeRegistration.kubeletExtraArgs.*": to("kubeletExtraArgs.*", undefined, "now applies to all nodes"),
+        "nodeRegistration.kubeletExtraArgs.*": to("kubeletExtraArgs.*", undefined, "will apply to all nodes"),
         "patches.directory": skipped('patch files are not imported; put their contents into the "patches" key'),
         skipPhases: (value) => ({ fields: Object.fromEntries([value].flat().map((phase) => [text(phase), true])) }),
         "skipPhases.addon/kube-proxy": () => withoutKubeProxy,

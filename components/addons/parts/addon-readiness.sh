@@ -2,7 +2,8 @@
 # Checks that each changed addon has a ready pod of its current version.
 # It does not wait for the whole rollout, which takes long in a large cluster and never ends if a node is down.
 
-# This file lists the UID and generation of each DaemonSet and Deployment that has passed the readiness check.
+# The checked-addons file lists the UID and generation of each DaemonSet and Deployment that has passed the readiness
+# check.
 readonly checked_addons=/var/lib/pulumi-kubeadm/checked-addons
 addon_limit_seconds=180
 

@@ -7,7 +7,7 @@ interface ApiResource {
     readonly isNamespaced: boolean;
 }
 
-/** The kinds that a cluster serves, by `groupKind`. */
+/** The kinds that a cluster serves, keyed by kind and API group, such as "Deployment.apps". */
 export type ApiResources = ReadonlyMap<string, ApiResource>;
 
 /** Parses the output of `kubectl api-resources --no-headers`, whose second column may be empty. */
@@ -50,7 +50,7 @@ export function withNamespaces(
     });
 }
 
-/** An object reference and the object's URL path in the API, both with an API version that the cluster serves. */
+/** A reference to a Kubernetes object, and its REST path. Both use an API version that the cluster serves. */
 export interface Located {
     readonly object: KubernetesObject;
     readonly path: string;

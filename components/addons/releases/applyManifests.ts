@@ -41,7 +41,8 @@ export async function applyManifests(
     const before = records.find((each) => each.name === name);
     const record = { name, objects: before?.objects ?? [], retainedKinds };
     const dropped = without(record.objects, objects);
-    // A manually deleted IngressClass or StorageClass is reinstalled, and may become the default again.
+    // If the release's IngressClass or StorageClass was deleted, treat this as a first installation, so that the
+    // recreated class can be marked as the default again.
     const hasClass = defaultClass === undefined || classes.some(({ metadata }) => metadata.name === defaultClass.name);
     const isInstalled = before?.isInstalled === true && hasClass;
     await api.saveRecord({ ...record, objects: [...objects, ...dropped], isInstalled });
@@ -105,7 +106,7 @@ async function objectsOf(
         }
     }
     throw new Error(
-        `nothing was applied, because the cluster has no kind ${[...new Set(unknown)].join(", ")}; if another entry of charts or manifests installs the CRD, list that entry in \`after\``,
+        `nothing was applied, because the cluster does not serve the kind ${[...new Set(unknown)].join(", ")}; if another entry of charts or manifests installs the CRD, list that entry in \`after\``,
     );
 }
 

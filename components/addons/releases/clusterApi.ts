@@ -15,7 +15,7 @@ export class ClusterApi {
     async discover(): Promise<void> {
         this.served = parseApiResources(await this.client.kubectl(["api-resources", "--no-headers"]));
         if (!this.served.has("ConfigMap.") || !this.served.has("Deployment.apps")) {
-            throw new Error("the API server did not list its resources");
+            throw new Error("kubectl api-resources returned an empty or incomplete list");
         }
     }
 

@@ -30,8 +30,8 @@ export async function installChart(release: ChartRelease, api: ClusterApi): Prom
         `--labels=${ownerKey}=${name}`,
         `--timeout=${release.timeoutSeconds}s`,
         "--history-max=5",
-        // Force conflicts only on upgrades. A first install also applies the chart's `crds` folder, and could overwrite
-        // CRDs that someone else owns.
+        // Pass --force-conflicts only on upgrades. A first install also applies the chart's `crds` folder, and could
+        // overwrite CRDs that someone else owns.
         ...(release.forceConflicts && before.length > 0 ? ["--force-conflicts"] : []),
     ]);
     await api.discover();

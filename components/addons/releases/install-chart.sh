@@ -13,7 +13,7 @@ main() {
   trap 'rm --recursive --force "$programs" "$home"' EXIT
   put_file "$home/kubeconfig" 0600 "$KUBECONFIG_TEXT"
   phase "downloading Helm and the chart"
-  # The subshell holds the machine's lock only for the downloads.
+  # one_at_a_time locks out other scripts on this machine. Use a subshell to release the lock after the downloads.
   (one_at_a_time && place_chart "$chart")
   phase "applying the chart"
   # Helm refuses to upgrade while an interrupted run has left a pending revision.

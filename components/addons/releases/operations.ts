@@ -23,7 +23,7 @@ export async function installRelease(release: Release, client: AdminClient): Pro
     } catch (error) {
         const seen = redact(messageOf(error), release.secrets);
         const repair = /conflicts? with/.test(seen)
-            ? "someone else has changed these fields; revert their changes, or set forceConflicts: true for this addon"
+            ? "someone else has changed the conflicting fields; revert their changes, or set forceConflicts: true for this addon"
             : "fix the cause or revert the change";
         throw failure(
             `${release.name}, while: applying it`,

@@ -9,7 +9,7 @@ import { fieldManager, ownerKey } from "./release";
  */
 export interface ReleaseRecord {
     readonly name: string;
-    /** Set only for a chart. Helm tracks a chart's objects itself. */
+    /** The namespace of the Helm release; absent for plain manifests. Helm tracks a chart's objects itself. */
     readonly chartNamespace?: string;
     readonly objects: readonly KubernetesObject[];
     readonly retainedKinds?: readonly string[];

@@ -45,7 +45,7 @@ export interface ManifestRelease extends Common {
 export interface DefaultClass {
     readonly kind: "IngressClass" | "StorageClass";
     readonly name: string;
-    /** Extra overrides to apply if this is not the cluster's only IngressClass (or StorageClass). */
+    /** Extra overrides to apply if the cluster also has another IngressClass (or StorageClass). */
     readonly besideOthers?: readonly Override[];
 }
 

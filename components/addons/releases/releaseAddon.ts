@@ -33,8 +33,8 @@ export interface ReleaseAddonArgs {
 }
 
 /**
- * An addon installed from a Helm chart or from manifests. The stdout of `installed` lists the addon's Kubernetes
- * objects as JSON, for the `status` and `repair` commands.
+ * An addon installed from a Helm chart or from manifests. `installed` is the Pulumi resource that installs it. That
+ * resource's `stdout` output lists the addon's Kubernetes objects as JSON, for `npm run status` and `npm run repair`.
  */
 export class ReleaseAddon extends pulumi.ComponentResource {
     readonly installed: ProgramStep;
@@ -98,8 +98,8 @@ export function releaseStep(
 }
 
 /**
- * Previews show only a checksum for manifests with more characters than this. That keeps the Pulumi state small, which
- * matters because Pulumi rewrites it after every resource operation.
+ * If a manifest exceeds this many characters, previews show its checksum instead of its text. That keeps the Pulumi
+ * state small, which matters because Pulumi rewrites it after every resource operation.
  */
 const longestDescription = 50_000;
 

@@ -43,7 +43,10 @@ function withSecrets(object: KubernetesObject, secrets: Release["secrets"]): Kub
     return { ...inserted, metadata: { ...inserted.metadata, name, namespace } };
 }
 
-/** Refuses a secret that no object references. A misspelled `${NAME}` would otherwise be applied as a literal value. */
+/**
+ * Refuses an `addonSecrets` value that no object references. A misspelled `${NAME}` would otherwise be applied as a
+ * literal value.
+ */
 export function refuseUnusedSecrets(objects: readonly KubernetesObject[], secrets: Release["secrets"]): void {
     const unused = Object.keys(secrets).find((name) => !JSON.stringify(objects).includes(`\${${name}}`));
     if (unused !== undefined) {

@@ -94,6 +94,6 @@ function decode(content: Buffer): string {
     try {
         return new TextDecoder(encodings[content.toString("hex", 0, 2)] ?? "utf-8", { fatal: true }).decode(content);
     } catch {
-        throw new Error("is not UTF-8 text; save it in that encoding");
+        throw new Error("is not UTF-8 text; save the file as UTF-8");
     }
 }

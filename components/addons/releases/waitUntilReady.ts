@@ -4,8 +4,8 @@ import { blockingNodes, isAwaited, pendingReason } from "./readiness";
 import type { Release } from "./release";
 
 /**
- * Waits for the release's workloads. If down or cordoned nodes can explain a timeout, it warns and returns false
- * instead of throwing, so that such a node does not block every update.
+ * Waits for the release's workloads to be ready. A timeout normally throws. If the likely cause is a node that is down
+ * or cordoned, it warns and returns false instead, so that the node does not block every update.
  */
 export async function waitUntilReady(
     objects: readonly KubernetesObject[],

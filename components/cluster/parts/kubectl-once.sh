@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# kubectl without retries, for a cluster that may be down.
+# Runs kubectl without retries, so that it fails quickly if the cluster is down.
 : "${KUBECONFIG_TEXT:?}"
 
 kubectl_once() {

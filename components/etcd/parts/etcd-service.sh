@@ -3,7 +3,7 @@
 
 # This file records which etcd member (by ID) owns the data directory.
 readonly member_record=/var/lib/pulumi-kubeadm/etcd-member
-# The file that stores the cluster's Kubernetes version at the time of this member's last update.
+# This file records the Kubernetes version that was configured when this etcd member was last updated.
 readonly version_record=/var/lib/pulumi-kubeadm/kubernetes-version
 # Holds the initial cluster settings, which etcd reads only on its first start.
 readonly first_start=/etc/etcd/first-start.env
@@ -21,8 +21,8 @@ is_healthy() {
   etcdctl endpoint health --endpoints "https://$ADDRESS:2379"
 }
 
-# write_first_start STATE MEMBER...: writes etcd's initial cluster settings. STATE is new or existing; each MEMBER is
-# name=peer-url.
+# write_first_start STATE MEMBER...: writes etcd's initial cluster settings. STATE is "new" or "existing". Each MEMBER
+# has the form "name=peer-url".
 write_first_start() {
   local state=$1
   shift
@@ -32,7 +32,7 @@ write_first_start() {
 # record_member ID: records which member the data directory belongs to.
 record_member() {
   put_file "$member_record" 0644 "$1"
-  # Flush to disk: etcd-join.sh deletes or rejects data whose member ID is wrong or missing.
+  # Flush the file to disk. If a crash lost the member ID, etcd-join.sh would delete or reject the data directory.
   sync "$member_record"
 }
 

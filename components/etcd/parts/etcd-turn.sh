@@ -4,7 +4,7 @@
 
 readonly size_key=pulumi-kubeadm/size
 readonly turn_key=pulumi-kubeadm/turn
-# The lock expires after this time, in case its holder was killed. The time allows for a restart and a rollback.
+# The lifetime of the restart lock, in case its holder is killed. It is long enough to restart etcd and roll back.
 readonly turn_seconds=420
 
 # Takes the lock that allows an etcd member to restart or leave, but only if etcd keeps its quorum without this member.

@@ -18,7 +18,6 @@ export interface StoredSnapshot {
     readonly bytes: number;
 }
 
-/** The S3 access settings from the configuration. */
 export function bucketAccessOf({
     etcdSnapshots,
     etcdSnapshotsLogin,

@@ -10,8 +10,8 @@ const salt = { start: 8, end: 15 };
 const tagBytes = 32;
 
 /**
- * Decrypts a file from etcd-upload.sh, which applies gzip and `openssl enc` and appends an HMAC. The HMAC is verified
- * before anything is decrypted.
+ * Decrypts a snapshot that etcd-upload.sh uploaded. That script gzips the snapshot, encrypts it with `openssl enc`, and
+ * appends an HMAC. The HMAC is verified before anything is decrypted.
  */
 export async function decryptSnapshot(
     { sealed, opened }: Record<"sealed" | "opened", string>,

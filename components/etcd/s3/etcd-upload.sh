@@ -4,7 +4,7 @@
 : "${TO:?}" "${FOLDER_PATH:?}" "${KEY:?}" "${reported:?}"
 
 readonly snapshots=/var/lib/pulumi-kubeadm/etcd-snapshots
-# Tracks finished uploads: one marker file per snapshot, which contains the S3 destination.
+# This folder has one marker file per uploaded snapshot. Each marker file contains the S3 destination.
 readonly notes=/var/lib/pulumi-kubeadm/etcd-upload
 readonly destination=$ENDPOINT$FOLDER_PATH
 
@@ -15,7 +15,7 @@ main() {
   cd "$notes" || exit
   exec 8>lock
   for name in $(newest_first "${1:-etcd-*.db}"); do
-    # Lock for each snapshot separately, so that a new snapshot does not wait for the whole backlog.
+    # Hold the lock for one upload at a time, so that a new snapshot does not wait for the whole backlog.
     flock 8
     is_done "$name" || send "$name" || status=$reported
     rm --force partial

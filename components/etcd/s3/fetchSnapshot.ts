@@ -27,9 +27,9 @@ export async function fetchSnapshot({ url, access, key, olderKeys = [], backups 
         const newest = (await listSnapshots(url, access)).at(-1);
         const there =
             newest === undefined
-                ? "it is not a folder that contains snapshots either"
+                ? "no snapshots were found under that URL either"
                 : `the newest snapshot in this folder is ${newest.url}`;
-        throw new Error(`the URL is not a snapshot; ${there}`);
+        throw new Error(`the URL does not point to a snapshot file; ${there}`);
     }
     if (key === undefined) {
         throw new Error(

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Schedules uploads of this machine's etcd snapshots to S3, after a test upload succeeds. `delete` removes the schedule.
+# Schedules uploads of this machine's etcd snapshots to S3, after a test upload succeeds.
+# When called with the argument `delete`, it turns the uploads off.
 : "${UPLOAD_SCRIPT:?}" "${PATIENCE_SECONDS:?}"
 
 readonly commands=/usr/local/lib/pulumi-kubeadm
@@ -11,7 +12,7 @@ main() {
     remove
     return
   fi
-  # Test the new script first, so that broken settings never replace working ones.
+  # Test the new upload script before installing it, so that broken S3 settings never replace working ones.
   trap 'rm --force "$upload.untried"' EXIT
   put_file "$upload.untried" 0700 "$UPLOAD_SCRIPT"
   test_upload "$upload.untried"
@@ -41,7 +42,8 @@ remove() {
   rm --recursive --force "$upload" /var/lib/pulumi-kubeadm/etcd-upload
 }
 
-# Prints the upload service, which runs after each scheduled snapshot. It loads /etc/environment, which may set a proxy.
+# Prints the systemd unit of the upload service, which runs after each scheduled snapshot. The unit loads
+# /etc/environment in case that file sets an HTTP proxy.
 upload_service() {
   cat <<UNIT
 [Unit]

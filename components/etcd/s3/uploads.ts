@@ -51,7 +51,7 @@ export class SnapshotUploads extends pulumi.ComponentResource {
     }
 }
 
-/** Renders the `etcd-upload` script that is installed on a machine. The script contains secrets. */
+/** Returns the text of a machine's `etcd-upload` script, which embeds the encryption key and any S3 credentials. */
 export function uploadCommand(machine: string, destination: Destination, key: string): string {
     const { to, region = defaultRegion, ca = "", login } = destination;
     const { origin, pathname } = new URL(folderUrl(destination));
@@ -65,7 +65,7 @@ export function uploadCommand(machine: string, destination: Destination, key: st
         ACCESS_KEY_ID: login?.accessKeyId ?? "",
         SECRET_ACCESS_KEY: login?.secretAccessKey ?? "",
         KEY: key,
-        // aws-api.sh requires this variable, but the upload uses only its instance metadata functions.
+        // A dummy value: aws-api.sh requires an SSM parameter name, but the upload script never calls SSM.
         PARAMETER: "none",
     };
     const step = throughProxy(destination.proxy, { script: upload, values });
@@ -73,8 +73,8 @@ export function uploadCommand(machine: string, destination: Destination, key: st
 }
 
 /**
- * The URL prefix of the objects. A bucket with a dot in its name needs a path-style URL, because AWS's wildcard
- * certificate does not cover it.
+ * The URL of the S3 folder that holds the snapshots. If the bucket name contains a dot, the URL is path-style, because
+ * AWS's wildcard certificate does not cover such a host name.
  */
 export function folderUrl({ to, endpoint, region = defaultRegion }: Omit<Destination, "login">): string {
     const place = parseS3Url(to);

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Unauthenticated requests to the API server of one control plane, bypassing the load balancer.
+# Sends unauthenticated requests directly to one API server, bypassing the load balancer.
 
-# api_server ADDRESS PATH: prints the response. For any status but 200, prints the failed checks to stderr and fails.
+# api_server ADDRESS PATH: GETs PATH from the API server at ADDRESS and prints the response. If the status is not 200,
+# prints the failed health checks to stderr and fails.
 api_server() {
   local answer
   answer=$(curl --noproxy '*' --silent --show-error --max-time 5 --write-out '\n%{http_code}' --cacert /etc/kubernetes/pki/ca.crt \

@@ -14,7 +14,7 @@ await_login() {
     status=0
     output=$(try_login) || status=$?
     output=${output//[$'\r\n']/ }
-    # Retry only ssh errors (exit code 255) and sudo errors. over-ssh.sh reports any other error.
+    # Retry only if ssh (exit code 255) or sudo failed. Leave any other error for over-ssh.sh to report.
     [[ $status == 255 || ($status != 0 && $output == *sudo*) ]] || return 0
     if [[ $status == 255 && $output != *denied* && $output != *"verification failed"* ]]; then
       is_booting=true
@@ -28,7 +28,7 @@ await_login() {
       next_line=$((SECONDS + 60))
       phase "waiting up to $boot_seconds s for $what; last seen: ${output:-nothing}" >&2
     fi
-    # Faster attempts would trigger sshd's PerSourcePenalties.
+    # Retrying more often would make sshd block this client (PerSourcePenalties).
     sleep 10
   done
   ((status != 255)) ||
@@ -36,8 +36,8 @@ await_login() {
       "check the machine's console and its entry under the \"hosts\" key, then run \`pulumi up\` again"
 }
 
-# Tests the SSH login and sudo. It clears the ERR trap, which bash 3.2 would fire even for a handled failure. So call it
-# only in a subshell, as $(...).
+# Tests the SSH login and sudo. Call this function only in a subshell, because it clears the ERR trap (bash 3.2 would
+# run the trap even for a handled failure).
 try_login() {
   trap - ERR
   on_machine "sudo --non-interactive timeout 10 true" 3</dev/null 2>&1

@@ -74,8 +74,8 @@ IOSchedulingClass=idle
 UNIT
 }
 
-# Prints the snapshot timer. Each machine gets a different fixed delay, so the members do not all take snapshots at
-# once.
+# Prints the systemd timer unit for etcd snapshots. Each machine gets a different fixed delay, so the members do not all
+# take snapshots at once.
 snapshot_timer() {
   cat <<UNIT
 [Unit]

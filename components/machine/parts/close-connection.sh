@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Closes the script's own SSH connection a few seconds after the script exits, but only if it is known to be idle.
-# Pulumi's command provider would leave it open until `pulumi up` ends, so the machine that runs kubectl would
-# accumulate one SSH session per worker.
+# Pulumi's command provider leaves connections open until `pulumi up` ends. The kubectl commands for all workers run on
+# one machine, which would otherwise accumulate one SSH session per worker.
 
 close_connection_later() {
   local shell=$$ sshd connection
@@ -10,7 +10,7 @@ close_connection_later() {
     [[ ! $(cat "/proc/$sshd/comm") =~ ^sshd(-session)?$ ]] || break
     shell=$sshd
   done
-  # Close only a session that Pulumi started (see `commandLine`), never that of a user who runs this script manually.
+  # Close the session only if Pulumi started it (see `commandLine`), not if a user is running this script by hand.
   [[ $(tr '\0' ' ' <"/proc/$shell/cmdline") =~ "sudo --non-interactive timeout ".*" bash -s -- "[a-z]+" "$ ]] || return 0
   # Read SSH_CONNECTION from the session's shell, because sudo removed it from this process's environment.
   connection=$(tr '\0' '\n' <"/proc/$shell/environ" | sed --quiet 's/^SSH_CONNECTION=//p')
@@ -19,8 +19,8 @@ close_connection_later() {
   close_when_idle "$sshd" "$shell" "$connection" &
 }
 
-# close_when_idle SSHD SHELL CONNECTION: kills SSHD once SHELL has exited and the connection has been idle for 3 s. The
-# wait lets sshd deliver SHELL's exit status first.
+# close_when_idle SSHD_PID SHELL_PID CONNECTION: kills the sshd process once the shell has exited and the connection has
+# been idle for 3 s. The delay lets sshd send the shell's exit status to the client.
 close_when_idle() {
   local idle_seconds=0
   while [[ -e /proc/$2 ]]; do

@@ -46,7 +46,8 @@ fetch() {
       "check the mirror setting and this machine's way out, for example with curl -I"
 }
 
-# get NAME: downloads the file (unless the mirror is a local folder), verifies its checksum, and prints its path.
+# get NAME: downloads the file that DOWNLOADS lists as NAME, verifies its checksum, and prints its local path. If the
+# mirror is a local folder, nothing is downloaded.
 get() {
   local path expected seen file
   path=$(download "$1")

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Keeps a copy of manual edits before `pulumi up` overwrites them.
 
-# save_edit WHAT: saves stdin as a backup of WHAT, a file or object that was edited by hand. Prints a warning that
-# stepWarnings.ts passes on to Pulumi.
+# save_edit NAME: backs up a file or Kubernetes object that was edited by hand, reading its content from stdin. Prints a
+# warning, which stepWarnings.ts shows in Pulumi's output.
 save_edit() {
   local copy folder=/etc/kubernetes/pulumi-kubeadm/edits
   copy=$folder/$(date --utc +%Y%m%dT%H%M%SZ)-${1//[^[:alnum:].-]/_}

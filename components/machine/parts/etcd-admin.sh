@@ -2,8 +2,8 @@
 # Provides etcdctl's TLS client files on the machine that runs kubectl, without writing them to disk.
 : "${ETCD_CA:?}" "${ETCD_CERTIFICATE:?}" "${ETCD_KEY:?}"
 
-# Opens the CA, certificate and key as unlinked files. They cannot be pipes, because etcdctl rereads them for each
-# connection.
+# Puts the CA, certificate and key in temporary files that are deleted but kept open (/dev/fd/N). Pipes would not work,
+# because etcdctl rereads the files for each connection.
 open_client_files() {
   local text file descriptor
   client_files=()

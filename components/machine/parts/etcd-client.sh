@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# An etcdctl wrapper for external etcd. It uses the local member's certificate unless etcd-admin.sh sets another.
+# Wraps etcdctl for external etcd.
+# The client certificate defaults to the local member's certificate; etcd-admin.sh overrides this default.
 : "${ETCD_ENDPOINTS[@]:?}"
 
 # The CA certificate, the client certificate and the client key.

@@ -11,7 +11,7 @@ member_id() {
 # then first moves leadership to another member, in case this one was re-elected.
 remove_member() {
   wait_for 60 "etcd's member list" member_id "$1" || return 1
-  # Stop if no line of the output is a member ID. The output may also contain warnings.
+  # Return if there is no such member. Match the ID's format, because the output may also contain warnings.
   grep --quiet --line-regexp --extended-regexp '[0-9a-f]+' <<<"$LAST_SEEN" || return 0
   phase "removing the etcd member"
   wait_for 60 "etcd to remove the member" try_remove_member "$1" "${2:-}"
@@ -31,8 +31,8 @@ quorum_survives_removal() {
   all_others_vote "$1" || is_down_while_majority_is_healthy
 }
 
-# Whether this etcd member is down while a majority of the other voters is healthy. Removing it is then safe, even if a
-# second member is down too.
+# Whether the etcd member at $ADDRESS is down while a majority of the other voters is healthy. Removing it is then safe,
+# even if a second member is down too.
 is_down_while_majority_is_healthy() {
   local others healthy
   ! are_healthy "https://$ADDRESS:2379" >/dev/null 2>&1 || return 1
@@ -41,8 +41,8 @@ is_down_while_majority_is_healthy() {
   ((2 * healthy > $(wc -l <<<"$others")))
 }
 
-# all_others_vote DECLARED: whether etcd has at least DECLARED members, and all except the one at $ADDRESS are healthy
-# voters. False if there is no other member. True if the member at $ADDRESS is only a learner.
+# all_others_vote COUNT: succeeds at once if the member at $ADDRESS is a learner or is not in etcd. Otherwise etcd must
+# have at least COUNT members (and at least two), and all the other members must be healthy voters.
 all_others_vote() {
   local members is_learner endpoints
   members=$(etcdctl member list) || return 1

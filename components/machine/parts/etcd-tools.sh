@@ -14,7 +14,7 @@ install_etcd_programs() {
   rm --recursive --force "$folder"
   unpack etcd "$folder"
   for name in "${missing[@]}"; do
-    # First empty the file that holds the installed version, so that an interrupted installation is repeated.
+    # Clear the recorded version before installing, so that the next run repeats an interrupted installation.
     install -D --mode 0644 /dev/null "/usr/local/lib/pulumi-kubeadm/$name"
     install -D --mode 0755 "$folder"/*/"$name" "/usr/local/bin/$name"
     put_file "/usr/local/lib/pulumi-kubeadm/$name" 0644 "$wanted"

@@ -10,8 +10,8 @@ wait_for_first_boot() {
   words=$(timeout 600 cloud-init status --wait --long 2>&1) || status=$?
   ((status == 0 || status == 2)) && return
   words="cloud-init ended with $status: ${words//$'\n'/ }"
-  # Tolerate cloud-init errors on a machine that the user supplied, since they have nothing to do with this cluster.
-  # Only such machines have this file.
+  # Ignore cloud-init errors if the user supplied the machine, because its cloud-init setup is unrelated to this
+  # cluster. The file machine-of exists only on user-supplied machines.
   if [[ -e /var/lib/pulumi-kubeadm/machine-of ]]; then
     echo "$NODE: goes on, though $words"
     return

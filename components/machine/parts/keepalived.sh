@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The keepalived files and state of a machine that shares the cluster's virtual IP address.
+# Defines paths and helpers for keepalived, which moves the cluster's virtual IP address between machines.
 
 readonly keepalived_config=/etc/keepalived/keepalived.conf
 # A copy of the keepalived configuration that was last applied.

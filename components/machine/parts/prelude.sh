@@ -3,14 +3,14 @@
 # This file is part of the user data of AWS instances, so changing anything but comment lines replaces nodes.
 set -o errexit -o errtrace -o nounset -o pipefail
 : "${NODE:?}"
-# Scripts parse the output of commands, so it must be in English.
+# Make commands print in English, because the scripts parse their output.
 export LC_ALL=C
 # On some systems, sudo's PATH lacks /usr/local/bin, where the Kubernetes binaries are installed.
 [[ :$PATH: == *:/usr/local/bin:* ]] || PATH=/usr/local/sbin:/usr/local/bin:$PATH
 
 phase_name="start"
 log_file=""
-# The exit code after a failure report. It keeps parent shells from reporting the same failure again.
+# This exit code tells parent shells that the failure has already been reported, so they do not report it again.
 readonly reported=97
 trap '(($? == reported)) && exit $reported; report "$BASH_COMMAND ended with an error" "see the lines above and the log below" "look at the machine, repair what is named, and run \`pulumi up\` again"' ERR
 trap 'report "the step ran into its time limit" "the machine is too slow, or what it waits for never came" "look at the log below, then run \`pulumi up\` again"' TERM
@@ -85,8 +85,8 @@ put_file() {
   fail "$1 could not be written" "the disk is full, or cannot be written to" "free space on it, then run \`pulumi up\` again"
 }
 
-# Takes a per-node lock, so that only one script runs for $NODE at a time. An interrupted `pulumi up` may have left one
-# running.
+# Takes a per-node lock, so that only one script runs for $NODE at a time. An interrupted `pulumi up` may have left a
+# script running.
 one_at_a_time() {
   exec 9>"/run/pulumi-kubeadm-$NODE.lock"
   flock --nonblock 9 && return

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Keeps the kubeadm certificates of a control plane up to date: their subject alternative names and their expiry.
+# Renews a control plane's kubeadm certificates before they expire, and reissues them when their SANs change.
 : "${RENEW_BEFORE_DAYS:?}" "${CERT_SANS[@]:?}" "${ETCD_CERT_SANS[@]-}"
-# The date on which the certificates were last found to need renewal. The value is never read: it is passed only so that
-# a new date makes Pulumi rerun the script.
+# The date of the latest certificate renewal. The script never reads it. When a renewal is due, the date changes, which
+# makes Pulumi rerun the script.
 : "${RENEWAL?}"
 : "${state_folder:?}" "${log_file?}" "${manifests:?}" "${described:?}" "${restart_mark:?}"
 
@@ -25,7 +25,8 @@ reconcile_certificates() {
   fi
 }
 
-# Reissues certificates and kubeconfigs that were deleted. kubeadm names its phases after the files.
+# Reissues deleted certificates and kubeconfigs. Each file has a matching kubeadm phase: for example,
+# `kubeadm init phase certs etcd-peer` creates etcd/peer.crt.
 reissue_missing_certificates() {
   local name names=(apiserver apiserver-kubelet-client front-proxy-client)
   ! has_etcd_ca || names+=(apiserver-etcd-client etcd/{server,peer,healthcheck-client})
@@ -83,9 +84,9 @@ name_check() {
   fi
 }
 
-# Whether the API server image changes, in which case certificates are renewed as in `kubeadm upgrade`. False if the
-# manifest is missing: that means an earlier run renewed the certificates and was then interrupted while restarting the
-# API server.
+# Whether the new API server manifest has a different image. If so, certificates are renewed, as in `kubeadm upgrade`.
+# False if the installed manifest is missing: an earlier run has then renewed the certificates already, and was
+# interrupted while restarting the API server.
 changes_version() {
   [[ -e $manifests/kube-apiserver.yaml ]] || return 1
   [[ $(grep ' image: ' "$manifests/kube-apiserver.yaml") != "$(grep ' image: ' "$described/kube-apiserver.yaml")" ]]

@@ -22,8 +22,8 @@ place_containerd_settings() {
   rm --recursive --force "$new"
 }
 
-# check_containerd_settings FOLDER: validates only the TOML files in FOLDER. Also rejects unknown keys, which containerd
-# would ignore.
+# check_containerd_settings FOLDER: validates the TOML files in FOLDER, without importing any other drop-in files. Also
+# rejects unknown keys, which containerd would ignore.
 check_containerd_settings() {
   local check=/run/pulumi-kubeadm-containerd.toml words
   containerd_config "$1/*.toml" >"$check"

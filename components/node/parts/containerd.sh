@@ -32,8 +32,8 @@ install_containerd() {
   write_file "$containerd_record" 0644 "$(for_each_part download)" || true
 }
 
-# Whether the configured versions of containerd, runc and the CNI plugins are installed. $containerd_record lists their
-# download paths, or their checksums if an older pulumi-kubeadm wrote it.
+# Whether the configured versions of containerd, runc and the CNI plugins are installed. The file $containerd_record
+# lists their download paths. Older releases of pulumi-kubeadm wrote checksums there instead.
 has_containerd() {
   local noted sums
   [[ -x /usr/local/bin/containerd ]] && noted=$(cat "$containerd_record" 2>/dev/null) || return 1

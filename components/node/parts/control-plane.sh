@@ -26,7 +26,7 @@ reconcile_control_plane() {
 }
 
 # Fails if Secrets are encrypted but the new API server manifest has no encryption configuration. This can happen if the
-# user reverts the setting after an interrupted `pulumi up`.
+# user reverts `encryptionKeyVersion` after an interrupted `pulumi up`.
 refuse_dropping_encryption() {
   local file=/etc/kubernetes/pulumi-kubeadm-encryption/config.yaml
   [[ -e $file && $(grep --after-context 1 providers: "$file") == *secretbox* ]] || return 0

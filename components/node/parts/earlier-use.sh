@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Helpers for preparing a machine that is already a node, or that has CNI files from other software.
+# Downloads new binaries in advance on a running node, and checks a new machine for leftover CNI configuration.
 : "${ROLE:?}"
 
 # Downloads in advance the binaries that the rolling update (settle.sh) will install. This saves time, because nodes are

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Renews control plane certificates that have already expired, for example after a year without a `pulumi up`.
-# All control planes renew at once, because etcd and the API are down and cannot coordinate a rolling renewal.
+# All control planes renew in parallel: etcd and the API are down, so a rolling renewal cannot be coordinated.
 : "${ADDRESS:?}"
-# The date on which the certificates were last found to need renewal. The value is never read: it is passed only so that
-# a new date makes Pulumi rerun the script.
+# The date of the latest certificate renewal. The script never reads it. When a renewal is due, the date changes, which
+# makes Pulumi rerun the script.
 : "${RENEWAL?}"
 # The API server's client certificate for external etcd. Empty with stacked etcd.
 : "${ETCD_CLIENT_CERTIFICATE?}"

@@ -73,7 +73,7 @@ has_no_volumes() {
   [[ -z $volumes ]]
 }
 
-# Cordons the node if the pool has enough other available nodes. From then on, other removals count it as unavailable.
+# Cordons the node if the pool has enough other available nodes. Once cordoned, it counts against maxUnavailable.
 leave_pool() {
   pool_survives && mark_drained leaving && kubectl cordon "$NODE"
 }

@@ -27,7 +27,7 @@ check_ipv6_address() {
     problem ipv6-address "$IPV6_ADDRESS is on $interface, but $ADDRESS is not; flannel needs both on one interface"
 }
 
-# With accept_ra=1, the kernel drops an advertised default route as soon as forwarding is enabled.
+# With accept_ra=1, enabling forwarding makes the kernel drop a default route learned from router advertisements.
 check_router_advertisements() {
   local interface
   for interface in $(ip -6 route show default proto ra | sed --quiet 's/.* dev \([^ ]*\).*/\1/p'); do

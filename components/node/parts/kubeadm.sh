@@ -10,7 +10,8 @@ export KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl
 kubectl_options=(--kubeconfig /etc/kubernetes/admin.conf --request-timeout 30s)
 kubectl() { command kubectl "${kubectl_options[@]}" "$@"; }
 
-# Whether this machine has joined. The marker file is written after kubeadm succeeds, and deleted with /etc/kubernetes.
+# Whether this machine has joined. The marker file is written after kubeadm succeeds. It is under /etc/kubernetes, so
+# deleting that folder also deletes the marker.
 is_member() {
   [[ -e $state_folder/member ]]
 }
@@ -27,8 +28,8 @@ has_leftovers() {
     /var/lib/kubelet/config.yaml /var/lib/etcd/member -maxdepth 1 ! -type d -print -quit 2>/dev/null) || -d /var/lib/etcd/member ]]
 }
 
-# clear_leftovers [COMMAND]: resets an interrupted init or join, since kubeadm refuses to run over its own leftovers.
-# The reset also deletes the PKI. COMMAND runs before the reset.
+# clear_leftovers [COMMAND]: if an interrupted init or join left files behind, runs COMMAND and then `kubeadm reset`.
+# kubeadm refuses to run again while those files exist. The reset also deletes the PKI.
 clear_leftovers() {
   local file
   wait_for 600 "an earlier kubeadm to end" kubeadm_is_gone ||
@@ -89,9 +90,9 @@ uses_cgroup_v1() {
   [[ $(stat -fc %T /sys/fs/cgroup) != cgroup2fs ]]
 }
 
-# run_kubeadm COMMAND [FLAG...]: runs kubeadm with the configuration on a pipe, so the token is never on disk. Retries
-# if kubeadm's 2 s preflight check of containerd times out, as it can on a busy machine; kubeadm has changed nothing by
-# then.
+# run_kubeadm COMMAND [FLAG...]: runs kubeadm. The configuration is passed through a pipe, to keep the bootstrap token
+# off the disk. Retries if containerd does not answer kubeadm's preflight check within 2 s, which can happen on a busy
+# machine. Retrying is safe, because kubeadm has not changed anything yet.
 run_kubeadm() {
   local tries=1
   until kubeadm "$@" --config <(echo "$CONFIG") >>"$log_file" 2>&1; do

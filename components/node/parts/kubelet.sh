@@ -103,7 +103,7 @@ restart_previous_kubelet() {
 }
 
 # Prints a checksum of the kubelet's files, to detect changes. Tolerates missing files, such as the version file on a
-# node set up by an older release.
+# node set up by an older release of pulumi-kubeadm.
 kubelet_state() {
   {
     cat "$kubelet_config" "$kubelet_flags" /etc/systemd/system/kubelet.service \

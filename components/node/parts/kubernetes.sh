@@ -2,14 +2,14 @@
 # Installs the Kubernetes binaries and the kubelet's systemd unit.
 : "${KUBERNETES_VERSION:?}"
 
-# install_programs NAME...: installs the named binaries (kubeadm, kubelet, kubectl) that are not at KUBERNETES_VERSION
-# yet.
+# install_programs NAME...: installs the named binaries (kubeadm, kubelet, kubectl) at KUBERNETES_VERSION. Skips those
+# that already have that version.
 install_programs() {
   local name record
   for name in "$@"; do
     record=/usr/local/lib/pulumi-kubeadm/$name
     ! has_program "$name" || continue
-    # First empty the file that holds the installed version, so that an interrupted installation is repeated.
+    # Clear the version file before installing, so that the next run retries an interrupted installation.
     install -D --mode 0644 /dev/null "$record"
     place "$name" "/usr/local/bin/$name"
     put_file "$record" 0644 "$KUBERNETES_VERSION"

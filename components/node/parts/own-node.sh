@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Protects a node that was not set up by pulumi-kubeadm.
-# Without this check, init.sh and join.sh would mistake its files for the leftovers of a failed join, and reset it.
+# Otherwise init.sh and join.sh would mistake the node's files for leftovers of a failed join, and run `kubeadm reset`.
 
 readonly begun_record=/var/lib/pulumi-kubeadm/node-begun
 

@@ -12,8 +12,8 @@ is_in_same_place() {
   [[ $1 =~ ^$PLACE(-[a-z][0-9a-z]*)?$ ]]
 }
 
-# Whether this Node must be kept: its name without the suffix (worker-1 for worker-1-i3f9a2) is still in the stack
-# configuration, and no newer Node has replaced it.
+# Whether this Node must be kept. For example, the Node worker-1-i3f9a2 is kept if worker-1 is still in the stack
+# configuration and there is no newer Node named worker-1-*.
 is_newest_in_configured_place() {
   local places names name last=""
   has_name_suffix && is_this_machine || return 1

@@ -6,7 +6,7 @@ check_pod_network() {
   if [[ $KUBE_PROXY_MODE == nftables ]] && ! command -v nft >/dev/null; then
     problem nftables "nft is missing; install nftables or set kubeProxyMode: iptables"
   fi
-  # The module may be built in, loaded, or loadable.
+  # The vxlan kernel module may be built in, loaded, or loadable.
   if [[ $CNI == flannel && ! -e /sys/module/vxlan ]] && ! modinfo vxlan >/dev/null 2>&1; then
     problem vxlan "the kernel has no VXLAN, which flannel needs; install the extra kernel modules (on Ubuntu, linux-modules-extra-$(uname -r))"
   fi

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Cleans up after the machines that this control plane replaces (predecessors), so they do not block its etcd join.
+# Cleans up after the old machines that this control plane replaces, so that it can join etcd.
 
-# Cleans up after the old machines that this control plane replaces. Revokes their join tokens, and removes their etcd
-# members if unhealthy, since etcd rejects a new member while one is down. Healthy members are removed after the join.
+# Revokes the join tokens of the old machines that this control plane replaces. Also removes an old machine's etcd
+# member if it is unhealthy, because etcd rejects new members while a member is down. Healthy old members are removed
+# after the join.
 clear_predecessors() {
   local tokens members name secret peer client
   has_name_suffix || return 0

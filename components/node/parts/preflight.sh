@@ -6,12 +6,12 @@ preflight() {
   check_system
   check_cgroup
   check_clock "$CA_CERTIFICATE"
-  # Auto scaling instances omit this check, because EC2 limits the size of user data.
+  # This function is left out on auto scaling instances, so that their script fits EC2's size limit for user data.
   ! declare -F check_pod_network >/dev/null || check_pod_network
   if ! is_node; then
     check_resources
     check_ports
-    # Auto scaling instances are always new, so they omit this check.
+    # This function is left out on auto scaling instances, which are always new and have no old CNI files.
     ! declare -F check_other_pod_networks >/dev/null || check_other_pod_networks
   fi
   check_endpoint

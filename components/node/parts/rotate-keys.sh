@@ -32,7 +32,7 @@ rotate_control_plane() {
     mark_all_for_restart
     run_kubeadm certs renew all || explain_kubeadm
   fi
-  # kubeadm writes only the first CA into the kubeconfigs that it creates or renews.
+  # Embed all trusted CAs. When kubeadm creates or renews a kubeconfig, it embeds only the first CA from ca.crt.
   embed_bundle admin
   for name in controller-manager scheduler; do
     trusts_bundle "$name" || mark_all_for_restart
@@ -40,7 +40,7 @@ rotate_control_plane() {
   done
 }
 
-# Writes the CAs to the ConfigMap cluster-info, from which joining nodes get them. kubeadm copies them from admin.conf.
+# Publishes the trusted CAs for joining nodes. kubeadm copies the CAs from admin.conf to the ConfigMap cluster-info.
 publish_authorities() {
   embed_bundle admin
   run_kubeadm init phase bootstrap-token --skip-token-print || explain_kubeadm
@@ -117,8 +117,8 @@ reissue_kubelet_certificate() {
   sed --in-place --regexp-extended "s#(client-certificate|client-key)-data: .*#\1: $kubelet_client#" /etc/kubernetes/kubelet.conf
 }
 
-# Signs a control plane's kubelet CSR with the local CA key. The CSR API is not used, because the controller manager
-# that is the leader may still sign with the previous CA.
+# Signs a control plane's kubelet CSR with the local CA key. The CSR API is not used, because the active controller
+# manager may still sign with the previous CA.
 sign_locally() {
   openssl x509 -req -CA "$pki/ca.crt" -CAkey "$pki/ca.key" -set_serial "0x$(openssl rand -hex 16)" -days 365 \
     -extfile <(printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature extendedKeyUsage=clientAuth) \

@@ -23,7 +23,7 @@ is_gone() {
 }
 
 # is_crash_looping COMPONENT SINCE: whether the component has crashed at least three times since the Unix time SINCE.
-# Crashes are counted by the distinct back-off delays in the kubelet's log.
+# Each distinct back-off delay in the kubelet's log (10s, 20s, 40s) counts as one crash.
 is_crash_looping() {
   local pauses
   pauses=$(journalctl --unit kubelet --since "@$2" --no-pager --output cat |

@@ -77,8 +77,8 @@ upgrade_kubelet() {
   wait_for 20 "the new kubelet to be healthy" kubelet_stays_healthy || restart_previous_kubelet
 }
 
-# Restores the previous manifest of each component that this run stopped and that has not become healthy. Rolling back
-# the API server also rolls back the kubelet, which must not be newer than the API server.
+# Restores the previous manifest of each stopped component that is not yet healthy again. Rolling back the API server
+# also rolls back the kubelet, which must not be newer than the API server.
 restore_previous_manifests() {
   local component
   if [[ -e $replaced/kube-apiserver.yaml && -e $kubelet_before/program ]]; then

@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# One lock file per node pool, so that only one node of a pool at a time starts to join, drain or leave.
+# Provides a lock for each node pool, so that the pool's nodes start to join, drain or leave one at a time.
 : "${POOL:?}"
 
-# others_of_pool NAMES [PLACES]: reads node names from stdin, and prints those in $POOL except $NODE. A node's pool is
-# derived from its default name, such as worker-1. NAMES maps custom names to default names, as in "db-a=worker-1".
-# PLACES is an optional list of default names; if it is given, only nodes on that list are printed.
+# others_of_pool NAMES [PLACES]: reads node names from stdin, and prints those in $POOL except $NODE.
+# A node's default name shows its pool: worker-1 is in the pool "worker".
+# NAMES maps custom node names to default names, as in "db-a=worker-1".
+# PLACES, if given, limits the output to the nodes with these default names, as in "worker-1 worker-2".
 others_of_pool() {
   awk -v names="$1" -v places="${2-all}" -v pool="$POOL" -v node="$NODE" '
     BEGIN { count = split(names, words, /[ =]/); for (i = 1; i < count; i += 2) named[words[i]] = words[i + 1] }

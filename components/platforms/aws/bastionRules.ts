@@ -43,5 +43,5 @@ function fromProblems(from: string): string[] {
     const problem = cidrProblem(from, cidrExample);
     return problem === undefined
         ? []
-        : [`awsBastion: from: ${problem}; or give the bastion's security group, for example sg-0a1b2c3d`];
+        : [`awsBastion: from: ${problem}; alternatively, use the bastion's security group id, for example sg-0a1b2c3d`];
 }

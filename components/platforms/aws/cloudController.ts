@@ -88,8 +88,8 @@ function daemonSet(args: CloudControllerArgs): Record<string, unknown> {
 
 function podSpec({ clusterName, kubernetesVersion }: CloudControllerArgs): Record<string, unknown> {
     return {
-        // Use the host network: the pod network starts only after this controller has initialized the nodes, and only
-        // the host network can reach the instance role's credentials.
+        // Use the host network, because the pod network starts only after this controller has initialized the nodes.
+        // Also, only host-network pods can get IAM credentials from the instance metadata service.
         hostNetwork: true,
         dnsPolicy: "Default",
         nodeSelector: { "node-role.kubernetes.io/control-plane": "" },

@@ -39,7 +39,7 @@ export function diskProblems(
         return larger === undefined
             ? []
             : [
-                  `awsMachines: ${pool}: disk: ${larger.gibibytes} GiB cannot become ${diskGibibytes}, ` +
+                  `awsMachines: ${pool}: disk: cannot change from ${larger.gibibytes} GiB to ${diskGibibytes}, ` +
                       `because the volume of ${name} cannot shrink; restore the previous value, or delete the cluster and all its data with npm stop, then create a new one`,
               ];
     });

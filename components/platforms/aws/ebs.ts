@@ -63,7 +63,6 @@ export function ebsPolicy(clusterName: string): string {
     ]);
 }
 
-/** The manifest of the EBS CSI driver and its StorageClass. */
 export function ebsManifest(args: EbsArgs): string {
     const resources = [
         account(controllerAccount),
@@ -98,8 +97,8 @@ const controllerRules = [
 ];
 
 /**
- * RBAC rules for the node plugin. It reads the instance id from its Node, and its preStop hook watches volume
- * attachments.
+ * RBAC rules for the CSI node plugin. The plugin reads the instance id from the Node object, and its preStop hook
+ * watches VolumeAttachments.
  */
 const nodeRules = [
     { apiGroups: [""], resources: ["nodes"], verbs: ["get"] },

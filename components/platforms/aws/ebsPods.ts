@@ -57,7 +57,7 @@ export function controllerDeployment(args: EbsArgs): Record<string, unknown> {
         metadata: { name: "ebs-csi-controller", namespace, labels },
         spec: {
             replicas: Math.min(2, controlPlanes),
-            // No surge, because there may be no free control plane for an extra pod.
+            // No surge: each replica needs its own control plane node, so an extra pod may be unschedulable.
             strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } },
             selector: { matchLabels: selector },
             template: {

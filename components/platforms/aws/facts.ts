@@ -59,14 +59,14 @@ function subnetRules(before: AwsFacts, after: AwsFacts): string[] {
 }
 
 /**
- * Refuses to move the cluster to other subnets, which would replace all machines at once. Starting or ceasing to use
- * public subnets is allowed; `before` or `after` is undefined in that case.
+ * Refuses to move the cluster to other subnets, which would replace all machines at once. The cluster may start or stop
+ * using public subnets, in which case `before` or `after` is undefined.
  */
 function subnetProblem(field: string, before: string | undefined, after: string | undefined): string[] {
     return before === undefined || after === undefined || before === after
         ? []
         : [
-              `awsVpc: ${field}: ${before} cannot become ${after}, because machines and load balancers use the current subnets; ` +
+              `awsVpc: ${field}: cannot change from ${before} to ${after}, because machines and load balancers use the current subnets; ` +
                   "restore the previous subnets, or create a second stack and move the workloads",
           ];
 }
@@ -76,7 +76,7 @@ function diskRules(disks: readonly ChangedDisk[]): string[] {
         .filter(({ from, to }) => to < from)
         .map(
             ({ pool, names, from, to }) =>
-                `awsMachines: ${pool}: disk: ${from} GiB cannot become ${to}, because the volumes of ${names.join(", ")} cannot shrink; ` +
+                `awsMachines: ${pool}: disk: cannot change from ${from} GiB to ${to}, because the volumes of ${names.join(", ")} cannot shrink; ` +
                 'restore the previous value, or add these machines to the "replace" list in the same edit, ' +
                 "which deletes all data on their disks",
         );
@@ -87,7 +87,7 @@ function diskEffects(disks: readonly ChangedDisk[]): Effect[] {
     return disks
         .filter(({ from, to }) => to > from)
         .flatMap(({ names, to }) =>
-            effectOn(names, `its volume grows to ${to} GiB, and its file system grows at the next boot`, "awsMachines"),
+            effectOn(names, `the disk grows to ${to} GiB, and its file system grows at the next boot`, "awsMachines"),
         );
 }
 

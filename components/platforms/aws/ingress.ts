@@ -30,7 +30,7 @@ const targetSettings = {
     // Do not close connections to unhealthy targets. A terminating Traefik pod fails the health check while it is still
     // serving its open connections.
     targetHealthStates: [{ enableUnhealthyConnectionTermination: false, unhealthyDrainingInterval: 60 }],
-    // Only the nodes that run a Traefik pod are healthy.
+    // Only nodes that run a Traefik pod pass this health check.
     healthCheck: {
         protocol: "HTTP",
         path: ingressHealthPath,

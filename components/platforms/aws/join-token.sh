@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Publishes a new bootstrap token for auto scaling nodes in Parameter Store, and revokes older ones.
+# Writes a new bootstrap token to SSM Parameter Store, where autoscaling nodes read it, and revokes older tokens.
 # Several control planes can run this at the same time, because recently created tokens are not revoked.
 : "${PARAMETER:?}"
 

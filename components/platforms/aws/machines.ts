@@ -131,8 +131,8 @@ export class AwsMachine extends pulumi.ComponentResource {
 }
 
 /**
- * The Kubernetes node name. It includes part of the instance id, so that a machine and its replacement can be nodes at
- * the same time.
+ * The Kubernetes node name. It includes part of the instance id, so that a replacement instance can join while the old
+ * Node still exists.
  */
 export function nodeName(machine: string, instanceId: string): string {
     return `${machine}-i${instanceId.slice(-5)}`;
@@ -172,7 +172,7 @@ function asText({ output }: pulumi.Stash): pulumi.Output<string> {
     return output as pulumi.Output<string>;
 }
 
-/** Combines the settings that cannot change without replacing the instance into one string. */
+/** A string built from the settings that force a new instance when they change. */
 function replacementKey({ spec, origin }: AwsMachineArgs): string {
     return joinNonEmpty(kindOfInstance(spec), spec.zone, spec.generation, origin);
 }

@@ -44,7 +44,6 @@ export class AwsNetwork extends pulumi.ComponentResource {
         return this.subnets(zone).private;
     }
 
-    /** The id of a zone's public subnet. */
     publicSubnet(zone: string): pulumi.Output<string> {
         return this.subnets(zone).public;
     }

@@ -222,7 +222,7 @@ export async function simulatePermissions(config: ClusterConfig): Promise<Permis
         // Conditions in service control policies can make the simulator deny every action.
         if ((await denied([knownAllowedAction])).length > 0) {
             return {
-                unknown: `IAM's simulator denies ${knownAllowedAction}, although ${caller} is allowed to call it`,
+                unknown: `the IAM policy simulator is unreliable in this account: it denies ${knownAllowedAction}, although ${caller} is allowed to call it`,
             };
         }
         const answers = await Promise.all(
@@ -280,7 +280,7 @@ export function permissionProblems(seen: PermissionCheck): string[] {
 /** Describes the permissions that could not be checked; undefined if all were. */
 export function uncheckedPermissions(seen: PermissionCheck): string | undefined {
     if ("unknown" in seen) {
-        return `permissions are not checked: ${seen.unknown}`;
+        return `could not check IAM permissions: ${seen.unknown}`;
     }
     const { actions, keys } = seen.unclear;
     return actions.length === 0

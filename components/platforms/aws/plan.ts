@@ -82,8 +82,8 @@ export function kindOfInstance({ instanceType, isSpot }: Pick<AwsMachineSpec, "i
 
 const defaultDisk = 40;
 const smallTypes: Readonly<Record<Architecture, { node: string; other: string }>> = {
-    // `other` is the instance type for external etcd and the bastion. A smaller bastion could not run kubectl for many
-    // nodes at once.
+    // `other` is the instance type for external etcd and the bastion. A smaller type would not do, because the bastion
+    // runs many kubectl processes in parallel during `pulumi up`.
     arm64: { node: "t4g.medium", other: "t4g.small" },
     amd64: { node: "t3.medium", other: "t3.small" },
 };
@@ -96,7 +96,6 @@ export function nodeSpecs(config: ClusterConfig, generations: Readonly<Record<st
     );
 }
 
-/** The specs of the autoscaling pools. */
 export function poolSpecs(config: ClusterConfig): AwsPoolSpec[] {
     return autoscalingPools(config).map((pool) => {
         const { name } = pool;

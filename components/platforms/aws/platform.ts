@@ -41,7 +41,10 @@ export interface AwsPlatformArgs {
     readonly origin: string;
     /** Whether a node's replacement instance is created before the old one is deleted. */
     readonly surges: boolean;
-    /** A marker resource that the nodes depend on. It is replaced when etcd is restored from a snapshot. */
+    /**
+     * A placeholder resource that represents the data in etcd. The nodes depend on it, and restoring an etcd snapshot
+     * replaces it.
+     */
     readonly data: pulumi.Resource;
 }
 
@@ -124,8 +127,8 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
         const login = new tls.PrivateKey(`${name}-login`, { algorithm: "ED25519" }, parent);
         const onNetwork = [this.network, this.securityGroups];
         const common = { image, login, region, tags };
-        // The resource that checks an existing bastion, if there is one. The instances depend on it, so none is created
-        // if the bastion is unsuitable.
+        // If the user provides the bastion, this list holds the resource that validates it. The instances depend on
+        // that resource, so none is created if the bastion is unsuitable.
         const claimed: pulumi.Resource[] = [];
         if (args.bastion === undefined) {
             this.adminKey = pulumi.secret(config.awsBastionKey ?? "");

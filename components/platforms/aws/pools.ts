@@ -98,7 +98,7 @@ export class AwsPools extends pulumi.ComponentResource {
                 value: pulumi.secret(noToken),
                 tags: named(tags, "join token"),
             },
-            // The control planes overwrite the value.
+            // The control planes overwrite the parameter's value with each new join token.
             { parent: this, ignoreChanges: ["value"] },
         );
         const role = new iam.Role(name, { assumeRolePolicy: ec2TrustPolicy, ...tagged }, { parent: this });
@@ -135,7 +135,7 @@ export class AwsPools extends pulumi.ComponentResource {
                 maxSize: pool.max,
                 vpcZoneIdentifiers: [...subnetIds],
                 launchTemplate: { id: template.id, version: template.latestVersion.apply(String) },
-                // Not "ELB", which would terminate every instance that runs no Traefik pod.
+                // With "ELB" health checks, AWS would terminate every instance that has no Traefik pod.
                 healthCheckType: "EC2",
                 capacityRebalance: pool.isSpot,
                 defaultInstanceWarmup: warmupSeconds,

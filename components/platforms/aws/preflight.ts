@@ -99,7 +99,7 @@ async function lookUpInstanceTypes(names: readonly string[]): Promise<Record<str
     return Object.fromEntries(await Promise.all(entries));
 }
 
-/** Reads the vCPU quota. The check is optional: a caller who cannot read the quota can still create a cluster. */
+/** Reads the account's vCPU quota. Returns undefined on failure, so that the cluster can still be created. */
 async function lookUpQuota(): Promise<number | undefined> {
     // The timeout only stops the wait. The AWS call cannot be cancelled, and keeps this process alive until it returns.
     const silence =

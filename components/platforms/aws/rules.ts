@@ -14,7 +14,7 @@ const everybody = "0.0.0.0/0";
 /** Minimum root volume size in GiB, for the operating system, container images and logs. */
 const smallestDisk = 16;
 
-/** The enabled addons that set kubelet flags. A kubelet needs these flags from its first start. */
+/** The enabled addons that set kubelet flags. These flags must be in place before a node joins. */
 export function kubeletAddons({ awsAddons }: ClusterConfig): string[] {
     return awsAddons.filter((addon) => addon !== "ebs-csi").sort();
 }
@@ -130,7 +130,7 @@ export function capacityWarnings(config: ClusterConfig): string[] {
     return needed > room
         ? [
               `awsVpc: cidr: ${vpc.cidr} has ${room} addresses per zone, but while machines are being replaced a zone ` +
-                  `may need ${needed}; use a larger CIDR for a new cluster, or fewer machines`,
+                  `may need ${needed}; use fewer machines or, if the cluster does not exist yet, a larger CIDR`,
           ]
         : [];
 }
@@ -187,7 +187,7 @@ function ingressRules(config: ClusterConfig): string[] {
         ...(loadBalancerAddresses.length > 0
             ? [
                   "loadBalancerAddresses: MetalLB announces addresses with ARP, which an AWS VPC ignores; remove the key, and use " +
-                      "ingress: traefik for HTTP and HTTPS, or the AWS Load Balancer Controller (docs/aws-controllers.md)",
+                      "`ingress: traefik` for HTTP and HTTPS, or the AWS Load Balancer Controller (docs/aws-controllers.md)",
               ]
             : []),
     ];
@@ -221,7 +221,7 @@ function machineRules(config: ClusterConfig): string[] {
                 : [`awsMachines: ${name}: disk: ${disk} GiB is too small; use ${smallestDisk} or more`]),
             ...(spot && pools.find((pool) => pool.name === name)?.role !== "worker"
                 ? [
-                      `awsMachines: ${name}: spot: AWS may terminate spot instances at any time; only worker pools can use them`,
+                      `awsMachines: ${name}: spot: only worker pools can use spot instances, because AWS may terminate such instances at any time`,
                   ]
                 : []),
         ];

@@ -49,7 +49,6 @@ const vxlan: readonly [number, number] = [8472, 8472];
 const echoRequest: readonly [number, number] = [8, 0];
 const fragmentationNeeded: readonly [number, number] = [3, 4];
 
-/** The security groups that a cluster needs. */
 export function groupsOf({ etcd, isPublic, bastion, ingress }: RuleArgs): Group[] {
     return [
         ...(bastion === undefined ? (["bastion"] as const) : []),
@@ -130,8 +129,8 @@ export function rulesOf(args: RuleArgs): Rule[] {
             reason: from === "worker" ? "pods call whom they call" : "packages, software and images",
         })),
     ];
-    // The stack creates no security group for a user-provided bastion. Keep the rules that let such a bastion reach the
-    // cluster, and drop its other rules.
+    // A user-provided bastion has no security group in this stack. Of the rules that involve such a bastion, keep only
+    // those for traffic from the bastion to the cluster.
     const mayCome = (from: Side, to: Side): boolean => exists(groups, from) || (from === "bastion" && to !== "anybody");
     return all.filter(({ from, to }) => mayCome(from, to) && exists(groups, to));
 }
@@ -143,10 +142,11 @@ export function ingressGroup({ isPublic }: AwsIngressSpec): Group {
 
 function ingressRules(spec: AwsIngressSpec, bastion: string | undefined): Rule[] {
     const balancer = ingressGroup(spec);
-    // Machines reach an internet-facing load balancer from public addresses, which no security group matches.
+    // Machines reach an internet-facing load balancer from public IPs, so a rule with their security group as its
+    // source would have no effect.
     const insiders: readonly Group[] = spec.isPublic ? [] : ["bastion", ...nodes];
-    // An internal load balancer already has a rule for the bastion. Skip the bastion's CIDR in that case, because AWS
-    // rejects duplicate rules.
+    // If the load balancer is internal, skip the bastion's CIDR: `insiders` already creates a rule for the bastion, and
+    // AWS rejects duplicate rules.
     const cidrs = spec.cidrs.filter((cidr) => spec.isPublic || cidr !== bastion);
     const tcp = (from: Side, to: Side, port: number, reason: string): Rule => ({
         from,

@@ -70,7 +70,7 @@ export const awsVpc: Reader<AwsVpc> = (value) => {
     const { cidr, nat, id, privateSubnets, publicSubnets } = mapWith("a VPC has", fields, value);
     if (id === undefined) {
         if (privateSubnets !== undefined || publicSubnets !== undefined) {
-            throw new Error("privateSubnets and publicSubnets require an existing VPC; set id, or remove both lists");
+            throw new Error("privateSubnets and publicSubnets require an existing VPC; set `id`, or remove both lists");
         }
         return {
             cidr: cidr === undefined ? vpcExample : text(cidr),
@@ -78,7 +78,7 @@ export const awsVpc: Reader<AwsVpc> = (value) => {
         };
     }
     if (cidr !== undefined || nat !== undefined) {
-        throw new Error("cidr and nat apply only to a new VPC; remove them, or remove id");
+        throw new Error("`cidr` and `nat` apply only to a new VPC; remove them, or remove `id`");
     }
     return {
         id: text(id),
@@ -97,7 +97,6 @@ export const awsMachines: Reader<Readonly<Record<string, AwsMachineSettings>>> =
     };
 });
 
-/** Parses `awsBastion`. */
 export const awsBastion: Reader<AwsBastionSettings> = (value) => {
     const given = mapWith("a bastion has", bastionFields, value);
     const own = (field: (typeof bastionFields)[number]): string => {
@@ -113,8 +112,8 @@ export const awsBastion: Reader<AwsBastionSettings> = (value) => {
 /** The config keys of platform `aws`. */
 export const awsKeys = {
     /**
-     * Two or three availability zones in `aws:region` for the machines of platform `aws`. One zone is enough for a
-     * single control plane. See [aws.md](aws.md).
+     * The availability zones to use on platform `aws`. List two or three zones of `aws:region`; one is enough if the
+     * cluster has a single control plane. See [aws.md](aws.md).
      */
     awsZones: {
         type: "list of zones",
@@ -124,8 +123,9 @@ export const awsKeys = {
         fixed: "determines where machines and load balancers are placed",
     },
     /**
-     * The VPC on platform `aws`: set `cidr` and `nat` (`zonal` or `single` NAT gateways) to create one, or `id`,
-     * `privateSubnets` and `publicSubnets` to use an existing one. `cidr` and `id` cannot be changed later.
+     * The VPC on platform `aws`. To create a VPC, set `cidr` and `nat` (`zonal` for one NAT gateway per zone, `single`
+     * for a shared one). To use an existing VPC, set `id`, `privateSubnets` and `publicSubnets`. You cannot change
+     * `cidr` or `id` later.
      */
     awsVpc: {
         type: "map",
@@ -167,9 +167,9 @@ export const awsKeys = {
     /** Image for new EC2 instances: `debian-13`, `ubuntu-24.04` or an AMI id. Existing machines keep their image. */
     awsImage: { type: "text", read: word, default: "debian-13" },
     /**
-     * EC2 settings for each pool, for `etcd` and for `bastion`: `type`, `disk` in GiB and, for workers, `spot`. The
-     * default type is t4g.medium on arm64 and t3.medium on amd64 (t4g.small and t3.small for `etcd` and `bastion`). The
-     * default disk is 40 GiB (16 for `bastion`).
+     * EC2 settings, keyed by pool name, `etcd` or `bastion`. Each entry may set `type`, `disk` (GiB) and `spot` (worker
+     * pools only). The default type is t4g.medium on arm64 and t3.medium on amd64 (t4g.small and t3.small for `etcd`
+     * and `bastion`). The default disk is 40 GiB (16 for `bastion`).
      */
     awsMachines: {
         type: "map",

@@ -32,7 +32,6 @@ const packages = {
 } as const;
 
 export interface UserDataArgs {
-    /** Name of the machine. */
     readonly name: string;
     readonly kind: keyof typeof packages;
     /** Whether the machine has a dedicated etcd disk. */
@@ -53,8 +52,9 @@ export function userData(args: UserDataArgs): string {
 }
 
 /**
- * cloud-init user data for EC2 instances. Do not change the text: `machineUserData({ revision: 2 })` returns it to
- * users' own Pulumi programs, so a change would replace their machines. Add a new revision instead.
+ * cloud-init user data for EC2 instances. To change the output, add a new revision instead of editing this one. Users
+ * call `machineUserData({ revision: 2 })` in their own Pulumi programs, and different output would replace their
+ * machines.
  */
 export function instanceUserData(args: UserDataArgs): string {
     const config = cloudConfig(args);
@@ -62,8 +62,8 @@ export function instanceUserData(args: UserDataArgs): string {
         bootcmd: [...config.bootcmd, ["sh", "-c", noPenalties]],
         write_files: [...config.write_files, networkd],
     };
-    // Omit `ssh_genkeytypes`, because cloud-init's schema rejects an empty list. cloud-init generates no host keys
-    // anyway when the user data provides them.
+    // Drop `ssh_genkeytypes: []` from the base config, because cloud-init's schema rejects an empty list. The setting
+    // is not needed: cloud-init generates no host keys when the user data provides them.
     const document = yamlDocument({ ...config, ssh_genkeytypes: undefined, ...(args.kind === "node" ? ofNode : {}) });
     return `#cloud-config\n${document}`;
 }

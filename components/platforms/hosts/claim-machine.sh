@@ -63,8 +63,8 @@ refuse_read_only_system() {
       "use a machine with a writable /usr/local"
 }
 
-# Reads the cluster, machine id and node name from the ownership file; all are empty if there is no such file. Earlier
-# releases did not write the machine id or the node name.
+# Reads the owning cluster, the machine id and the node name from the file $machine_of. All three are empty if the file
+# does not exist. Earlier releases wrote only the cluster.
 read_claim() {
   claimed_by="" claimed_as="" claimed_for=""
   [[ -e $machine_of ]] || return 0
@@ -76,8 +76,8 @@ is_ours() {
   [[ $claimed_by == "$CLUSTER" && $claimed_for == "$NODE" ]]
 }
 
-# Whether an interrupted `pulumi up` left the ownership file behind: the cluster name matches, the cluster id does not,
-# and nothing is installed yet. No stack tracks such a file, so it is safe to overwrite.
+# Whether the file $machine_of was left behind by an interrupted `pulumi up`: it has this cluster's name but a different
+# cluster id, and nothing is installed yet. No stack tracks such a file, so it is safe to overwrite.
 is_orphaned_claim() {
   local record
   [[ ${claimed_by% *} == "${CLUSTER% *}" && $claimed_by != "$CLUSTER" && ! -e $haproxy_ca ]] || return 1

@@ -50,7 +50,7 @@ function addressChanges(before: HostsFacts, after: HostsFacts): PlatformChanges 
             ? []
             : effectOn(
                   holders(after),
-                  `these machines provide failover for the virtual IP ${after.virtualAddress}`,
+                  `keepalived provides failover for the virtual IP ${after.virtualAddress}`,
                   "virtualAddress",
               )),
     ];
@@ -58,7 +58,7 @@ function addressChanges(before: HostsFacts, after: HostsFacts): PlatformChanges 
 }
 
 const endpointAdvice =
-    "if the endpoint is an IP address, set virtualAddress to that IP and give the machine that currently uses that IP a new address; " +
+    "if the endpoint is an IP address, use it as virtualAddress and assign a new address to the machine that has it now; " +
     'if the endpoint is a DNS name, keep the name and point it at virtualAddress (docs/hosts.md, "An address that moves")';
 
 /** The machines that share the virtual address. */

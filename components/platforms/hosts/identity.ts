@@ -36,7 +36,7 @@ export function compareHost(
     return hostKeyOf(before, name) === hostKey ? "same" : "new-key";
 }
 
-/** The recorded host key of a machine. */
+/** A machine's SSH host key, as saved in the stack outputs. */
 export function hostKeyOf({ machines, hostKeys }: MachineIdentities, name: string): string | undefined {
     return hostKeys?.[name] ?? machines?.[name]?.split(" ").slice(1, 3).join(" ");
 }
@@ -72,8 +72,8 @@ export function machineIdentities(
 }
 
 /**
- * The SSH connection to a machine in `hosts`. Undefined if the machine is not listed, or if Pulumi still has to create
- * or rebuild it.
+ * The SSH connection to a machine listed in `hosts`. Undefined if the machine is not listed, or during a preview in
+ * which the user's Pulumi program has yet to create or rebuild the server.
  */
 export function configuredConnection(config: ClusterConfig, name: string): Connection | undefined {
     const { hosts, hostsKey: privateKey, hostsBastion: bastion = name } = config;

@@ -45,8 +45,8 @@ export interface HostSpec extends HostInputs {
      */
     readonly claimedAs?: string | undefined;
     /**
-     * The value of the config key `adoption`; set only for machines that were already in the cluster when this stack
-     * adopted it. With "observe", the stack does not reserve the machine or wipe it on deletion.
+     * The value of the config key `adoption`. Set only if the machine was part of an existing cluster that this stack
+     * took over. With `adoption: observe`, the stack neither marks the machine as its own nor wipes it on deletion.
      */
     readonly adoption?: ClusterConfig["adoption"];
 }
@@ -75,7 +75,10 @@ export interface HostsPlatformArgs {
     readonly overAdmin: boolean;
     /** Identifies the last etcd restore; empty if there was none. */
     readonly origin: string;
-    /** A marker resource that the machines depend on. It is replaced when etcd is restored from a snapshot. */
+    /**
+     * A placeholder resource that represents the data in etcd. The machines depend on it, and restoring an etcd
+     * snapshot replaces it.
+     */
     readonly data: pulumi.Resource;
     /** Prefix for the machines' resource names. @default none */
     readonly prefix?: string;
@@ -192,8 +195,8 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
         this.loadBalancers = args.admin.role === "load-balancer" ? [this.admin, ...second] : [];
         this.machines = args.nodes.map((spec) => machine(spec, over));
         const shares = args.admin.adoption === "observe" ? [] : this.shareAddress(args);
-        // Nodes normally wait for keepalived before they join. Skip the wait if the cluster is already running and
-        // keepalived runs on the control planes, because replacing a control plane would then deadlock.
+        // Nodes normally wait for keepalived before they join. The exception is a running cluster with keepalived on
+        // its control planes, where waiting would deadlock the replacement of a control plane.
         this.movingEndpoint = this.loadBalancers.length > 0 || !args.isRunning ? shares : [];
         this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
         this.knownHosts = knownHosts([this.admin, ...second, ...this.machines]);
@@ -313,8 +316,8 @@ class HostMachine extends pulumi.ComponentResource {
 }
 
 /**
- * Pulumi inputs that trigger a reset of the machine when they change: how many times the user has replaced the machine
- * (config key `replace`), and the id of the last etcd restore.
+ * The machine is reset when one of these Pulumi inputs changes. `generation` counts the replacements requested with the
+ * config key `replace`, and `restore` is the id of the last etcd restore.
  */
 function replacementInputs({ generation }: HostSpec, origin: string): Readonly<Record<string, number | string>> {
     return {

@@ -16,7 +16,7 @@ import { hostExample, type HostSettings } from "./settings";
 import { hostKeyProblem, privateKeyProblems, userProblem } from "../../../config/values/ssh";
 import { virtualAddressRules } from "./virtualAddressRules";
 
-/** The entries of `hosts` that the cluster uses. Workers in `withoutNodes` are excluded. */
+/** The entries of `hosts` that the cluster uses. Skips workers that were removed with the config key `withoutNodes`. */
 export function usedHosts(config: ClusterConfig): [string, HostSettings][] {
     const used = new Set([...members(config), loadBalancer, secondLoadBalancer, admin]);
     return Object.entries(config.hosts).filter(([name]) => used.has(name));
@@ -56,7 +56,7 @@ function loginRules({ hostsKey, hostsAgent }: ClusterConfig): string[] {
     if (hostsAgent === true) {
         return hostsKey === undefined ? [] : ["hostsAgent: cannot be combined with hostsKey; remove one of them"];
     }
-    const alternative = hostsKey === undefined ? ", or set hostsAgent to true to use your SSH agent" : "";
+    const alternative = hostsKey === undefined ? ", or set `hostsAgent: true` to use your SSH agent" : "";
     return privateKeyProblems("hostsKey", hostsKey, "all machines").map((problem) => problem + alternative);
 }
 
@@ -83,7 +83,7 @@ function nameRules(config: ClusterConfig): string[] {
                 }
                 const hint = nearest(name, known);
                 return hint === undefined || hint in config.hosts
-                    ? `${problem}name it after its role in the cluster: ${loadBalancer}, ${nodeRanges(config)}`
+                    ? `${problem}rename the entry; valid names include ${loadBalancer}, ${nodeRanges(config)}`
                     : `${problem}did you mean ${hint}?`;
             }),
     ];
@@ -102,7 +102,7 @@ function adminRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: Clus
     }
     return administers && controlPlaneEndpoint === undefined && virtualAddress === undefined
         ? [
-              `controlPlaneEndpoint: without a ${loadBalancer} entry under "hosts", set this key to the address of your own load balancer ` +
+              `controlPlaneEndpoint: is missing, and "hosts" has no ${loadBalancer} entry; set this key to the address of your own load balancer ` +
                   "(for example api.example.com:6443), or set virtualAddress",
           ]
         : [];
@@ -121,7 +121,10 @@ function bastionRules({ hosts: given, hostsBastion }: ClusterConfig): string[] {
           ];
 }
 
-/** With a single HAProxy machine, checks that the endpoint uses the API port and is not another machine's address. */
+/**
+ * Validates `controlPlaneEndpoint` for a cluster with one HAProxy machine. The port must be 6443, and the host must not
+ * be the address of any other machine.
+ */
 function endpointRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: ClusterConfig): string[] {
     const balancer = given[loadBalancer];
     if (balancer === undefined || controlPlaneEndpoint === undefined || virtualAddress !== undefined) {

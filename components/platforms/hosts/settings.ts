@@ -85,7 +85,7 @@ export const hostsKeys = {
      */
     hostsKey: { type: "text", read: privateKey, absent: "none", secret: true },
     /**
-     * Whether to log in to the machines in `hosts` with your SSH agent instead of `hostsKey`. See
+     * Whether to authenticate with your SSH agent instead of `hostsKey` on platform `hosts`. See
      * [hosts.md](hosts.md#log-in-with-an-ssh-agent).
      */
     hostsAgent: { type: "boolean", read: trueOrFalse, absent: "`false`", example: "true" },

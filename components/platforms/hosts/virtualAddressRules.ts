@@ -33,7 +33,7 @@ function addressProblem(config: ClusterConfig, address: string): string | undefi
     }
     const [owner] = Object.entries(config.hosts).find(([, machine]) => machine.address === address) ?? [];
     if (owner !== undefined) {
-        return `${address} is the address of ${owner} under the "hosts" key; choose an unused address, or give ${owner} a different one`;
+        return `${address} is already assigned to ${owner} in "hosts"; choose an unused address, or give ${owner} a different one`;
     }
     const [inside] = subnetsContaining(config, address);
     return inside === undefined
@@ -64,13 +64,11 @@ function endpointRules({ controlPlaneEndpoint }: ClusterConfig, virtualAddress: 
     return [
         ...(port === apiServerPort
             ? []
-            : [
-                  `controlPlaneEndpoint: the API does not listen on port ${port} of virtualAddress; use ${apiServerPort}`,
-              ]),
+            : [`controlPlaneEndpoint: the virtual IP does not serve the API on port ${port}; use ${apiServerPort}`]),
         ...(host === virtualAddress || !IPv4.isValidFourPartDecimal(host)
             ? []
             : [
-                  `controlPlaneEndpoint: ${host} is not the virtualAddress ${virtualAddress}; ` +
+                  `controlPlaneEndpoint: ${host} does not match virtualAddress ${virtualAddress}; ` +
                       "remove controlPlaneEndpoint, or use a DNS name that resolves to the virtual IP",
               ]),
     ];

@@ -35,13 +35,13 @@ export function localIpv6Subnet(subnet: string): string {
     return `${localIpv6Address(subnet, "0.0.0.0")}/64`;
 }
 
-/** A machine's IPv6 address, which ends with the last two numbers of its IPv4 address. */
+/** Derives a machine's IPv6 address from its IPv4 address, for example fd6b:172:30:1::1:11 from 172.30.1.11. */
 export function localIpv6Address(subnet: string, address: string): string {
     const [network, host] = [subnet.split(".").slice(0, 3), address.split(".").slice(2)];
     return IPv6.parse(`fd6b:${network.join(":")}::${host.join(":")}`).toRFC5952String();
 }
 
-/** The individual (not virtual) IP address of a load balancer in a pair. */
+/** A load balancer's own IP address, in a cluster where two load balancers share a virtual IP. */
 export function pairAddress(subnet: string, name: keyof typeof pair): string {
     return addressAt(parseSubnet(subnet), pair[name]);
 }

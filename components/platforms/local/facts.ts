@@ -9,10 +9,10 @@ export interface LocalFacts extends PlatformFacts {
     readonly localSubnet?: string;
     readonly localApiPort?: number;
     readonly localSshPort?: number;
-    /** Recorded only if ingress is on. */
+    /** The HTTP and HTTPS ports are undefined if ingress is off. */
     readonly localHttpPort?: number;
     readonly localHttpsPort?: number;
-    /** The number of load balancers; recorded only if there are two. */
+    /** Undefined if the cluster has a single load balancer. */
     readonly localLoadBalancers?: 2;
 }
 
@@ -48,13 +48,13 @@ export function localChanges(before: LocalFacts, after: LocalFacts): PlatformCha
         refusals: [
             ...(more < 0
                 ? [
-                      "localLoadBalancers: 2 cannot become 1 while the cluster runs; keep 2, or delete the cluster and all its data with npm stop, then create a new one",
+                      "localLoadBalancers: cannot change from 2 to 1 while the cluster runs; keep 2, or delete the cluster and all its data with npm stop, then create a new one",
                   ]
                 : []),
             ...(before.localSshPort === after.localSshPort
                 ? []
                 : [
-                      `localSshPort: ${before.localSshPort ?? "none"} cannot become ${after.localSshPort ?? "none"} ` +
+                      `localSshPort: cannot change from ${before.localSshPort ?? "none"} to ${after.localSshPort ?? "none"} ` +
                           "while the cluster runs; restore the previous value, or delete the cluster and all its data with npm stop, then create a new one",
                   ]),
         ],
@@ -66,7 +66,7 @@ const pairEffects: readonly Effect[] = [
     ...effectOn(
         [secondLoadBalancer],
         {
-            text: "this load balancer takes over the API address, which drops the currently open connections",
+            text: "the API server's IP moves to this machine, which drops the currently open connections",
             api: "reconnect",
         },
         "localLoadBalancers",

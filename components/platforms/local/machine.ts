@@ -33,7 +33,7 @@ export interface LocalMachineSpec {
 
 export interface LocalMachineArgs {
     readonly spec: LocalMachineSpec;
-    /** Docker port mappings (`address:port:port`), separated by spaces. */
+    /** Space-separated Docker port mappings, such as `127.0.0.1:16443:6443`. */
     readonly publish: string;
     /** Overrides for the SSH connection. By default, SSH connects directly to the machine's IP address. */
     readonly way: Partial<Pick<Connection, "host" | "port" | "proxy">>;
@@ -61,7 +61,8 @@ export class LocalMachine extends pulumi.ComponentResource {
 }
 
 /**
- * The script that creates a machine's container, the script's variables, and the triggers for recreating the container.
+ * Returns the script and variables for creating a machine's container, along with the values that force a new container
+ * when they change.
  */
 export function containerOf(
     { spec, publish, clusterName, login }: LocalMachineArgs,

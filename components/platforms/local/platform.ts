@@ -85,7 +85,7 @@ export interface LocalPlatformArgs {
     readonly subnet: string;
     /** Whether the machines also get IPv6 addresses. @default false */
     readonly hasIpv6?: boolean;
-    /** Port on this computer's 127.0.0.1 that is forwarded to the load balancer's API port. */
+    /** Localhost port that forwards to the load balancer's port 6443. */
     readonly apiPort: number;
     /**
      * Port on 127.0.0.1 that is forwarded to the load balancer's sshd. If set, the load balancer is the SSH jump host.
@@ -100,7 +100,10 @@ export interface LocalPlatformArgs {
     readonly controlPlaneEndpoint: string;
     /** Id of the etcd restore that the cluster's data came from; empty if it was never restored. */
     readonly origin: string;
-    /** A marker resource that the machines depend on. It is replaced when etcd is restored from a snapshot. */
+    /**
+     * A placeholder resource that represents the data in etcd. The machines depend on it, and restoring an etcd
+     * snapshot replaces it.
+     */
     readonly data: pulumi.Resource;
     /** The names of the resources in the Pulumi state. */
     readonly existingResources: ReadonlySet<string>;
@@ -119,7 +122,7 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
     readonly loginKey: pulumi.Output<string>;
     readonly knownHosts: pulumi.Output<string>;
 
-    /** Every container mounts this computer's software mirror (downloaded, or built locally) at this path. */
+    /** Where machines get their software from: a directory on the Docker host that every container mounts. */
     readonly mirror = "file:///opt/mirror";
 
     readonly kubelet = kubeletInContainer;
@@ -164,8 +167,8 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
                 : new LocalMachine(`${name}-${spec.name}`, all, { parent: this }).machine;
         };
 
-        // Make the first load balancer depend on the second one's HAProxy and keepalived, so that the first is replaced
-        // only while the second serves the API.
+        // Make `load-balancer` depend on the HAProxy and keepalived resources of `load-balancer-2`. Pulumi then
+        // replaces `load-balancer` only when `load-balancer-2` is ready to serve the API.
         const [afterSecond, resolve] = pulumi.deferredOutput<pulumi.Resource[]>();
         this.whenBalancing = (balancers) => {
             resolve(pulumi.output([...dependsOn, ...balancers.slice(1), ...this.movingEndpoint.slice(1)]));
@@ -194,7 +197,10 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
     }
 }
 
-/** The ports that Docker publishes for the first load balancer. If `sshPort` is set, SSH connects to that port. */
+/**
+ * The ports that Docker publishes for the first load balancer. If `sshPort` is set, the result also points the
+ * machine's SSH connection at 127.0.0.1:`sshPort`.
+ */
 function publishedPorts({ apiPort, sshPort: port, webPorts }: LocalPlatformArgs): Partial<LocalMachineArgs> {
     const web =
         webPorts === undefined

@@ -71,7 +71,7 @@ function serviceAddressRules(config: ClusterConfig): string[] {
     const gateways = `${at(last - first - reservedAddresses + 1)}-${at(last - first)}`;
     const outside = loadBalancerAddresses.filter((range) => boundsOf(range).some((end) => end < first || end > last));
     return outside.length === 0
-        ? addressPoolRules(config, { "the addresses for machines": machines, "the addresses for gateways": gateways })
+        ? addressPoolRules(config, { "the IP range for machines": machines, "the IP range for gateways": gateways })
         : outside.map(
               (range) =>
                   `loadBalancerAddresses: ${range} is not within localSubnet ${localSubnet}; use a range such as ${at(200)}-${at(220)}`,
@@ -96,7 +96,7 @@ function sizeRules(config: ClusterConfig): string[] {
         ...(inPools.length > localPoolLimit
             ? [
                   `localSubnet: ${localSubnet} has addresses for ${localPoolLimit} nodes in workerPools, ` +
-                      `but the cluster has ${inPools.length}; add further workers with workerNodes instead`,
+                      `but the cluster has ${inPools.length}; shrink workerPools and increase workerNodes instead`,
               ]
             : []),
     ];
@@ -111,7 +111,10 @@ function overlapRules(config: ClusterConfig): string[] {
     ].map((problem) => `${problem}; choose subnets that do not overlap`);
 }
 
-/** Checks that an explicit endpoint uses the load balancer's port, and either its address or a DNS name. */
+/**
+ * Validates `controlPlaneEndpoint`, if set. The port must be 6443, and the host must be a DNS name or the load
+ * balancer's IP address.
+ */
 function balancerRules(config: ClusterConfig): string[] {
     const { controlPlaneEndpoint: endpoint, localSubnet } = config;
     if (endpoint === undefined || endpointRules(config).length > 0) {
@@ -125,7 +128,7 @@ function balancerRules(config: ClusterConfig): string[] {
     const isOther = IPv4.isValidFourPartDecimal(host) && host !== balancer;
     return isOther && subnetsContaining(config, host).length === 0
         ? [
-              `controlPlaneEndpoint: ${host} is not the load balancer, whose address is ${balancer}; use that address, or remove the key`,
+              `controlPlaneEndpoint: ${host} differs from the load balancer's address, ${balancer}; use that address, or remove the key`,
           ]
         : [];
 }

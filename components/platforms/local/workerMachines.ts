@@ -31,7 +31,7 @@ export class WorkerMachines extends pulumi.ComponentResource {
     }
 
     add(name: string, args: LocalMachineArgs): Machine {
-        // Workers created by older releases (state formats 1 and 2) keep their random SSH host key.
+        // Older releases generated a random SSH host key for each worker. Keep that key if it is in the Pulumi state.
         const hostKey = this.args.existingResources.has(`${name}-host-key`)
             ? new PrivateKey(`${name}-host-key`, { algorithm: "ED25519" }, { parent: this })
             : args.login.privateKeyOpenssh.apply((secret) => deriveHostKey(secret, args.spec.name));

@@ -40,15 +40,15 @@ describe("an observed cluster", () => {
     it("refuses commands that change nodes until it is managed", () => {
         assert.throws(() => {
             requireManaged(observed, "reboot");
-        }, /reboot is refused, because adoption is set to observe/);
+        }, /reboot is refused, because adoption is set to "observe"/);
         requireManaged(withFacts({ adoption: "manage" }), "reboot");
     });
 });
 
 describe("the reminder of a key rotation", () => {
     for (const [phase, expected] of [
-        ["trust", /^note: set rotation\.phase to sign,/],
-        ["sign", /^note: set rotation\.phase to finish,/],
+        ["trust", /^note: set rotation\.phase to "sign",/],
+        ["sign", /^note: set rotation\.phase to "finish",/],
         ["finish", /^$/],
     ] as const) {
         it(`says what is left after ${phase}`, () => {

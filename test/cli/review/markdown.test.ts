@@ -43,7 +43,7 @@ describe("a review as a comment", () => {
         assert.match(comment, /document a/);
         assert.doesNotMatch(comment, /document b|bbb/);
         assert.match(comment, /document c/);
-        assert.match(comment, /^1 part is too long for a comment; run `npm run review`\.$/m);
+        assert.match(comment, /^1 part is too long to show here; for the full review, run `npm run review`\.$/m);
     });
 
     it("shows what was refused as lines that wrap, with text of users as text", () => {

@@ -180,7 +180,7 @@ const cases: readonly { title: string; preview: Preview; only?: string; expected
             "2. Instance b: is changed",
             "3. Server a: is replaced",
             "4. Server left-over: is deleted CANNOT BE UNDONE",
-            "5. Server c: Pulumi plans the operation import",
+            "5. Server c: planned Pulumi operation: import",
         ],
     },
     ...["prod-eu", "europe"].map((only) => ({

@@ -30,7 +30,7 @@ describe("the source of software", () => {
         assert.equal(
             await choose(),
             "offline, https://get.pulumi.com is unreachable (curl: (60) SSL certificate problem: self-signed certificate): " +
-                "Pulumi and Kubernetes are built from package registries\n",
+                "Pulumi and Kubernetes are built from source\n",
         );
     });
 
@@ -38,7 +38,7 @@ describe("the source of software", () => {
         sandbox.stub("curl", untrusted);
         sandbox.write("Pulumi.dev.yaml", "config:\n  pulumi-kubeadm:platform: hosts\n");
 
-        assert.match(await choose(), /\): Pulumi is built from package registries\n$/);
+        assert.match(await choose(), /\): Pulumi is built from source\n$/);
     });
 
     it("is probed without retries if an offline build exists", async () => {

@@ -103,7 +103,7 @@ describe("finding the cluster in an exported state", () => {
             "the output of a later release",
             [exportedComponent("east", { ...outputsWithAccess(), access: { version: 2 } })],
             undefined,
-            /^the "access" output has version 2, but this release reads version 1; /,
+            /^the "access" output has version 2, but this CLI reads version 1; /,
         ],
     ];
     for (const [title, resources, cluster, message] of refusals) {

@@ -45,8 +45,8 @@ describe("adoptionProblems", () => {
         ["an interrupted creation", undefined, true, [undefined, /nothing to adopt/, /nothing to adopt/]],
         ["a created cluster", created, true, [undefined, /nothing to adopt/, /nothing to adopt/]],
         ["an observed cluster", observed, false, [/key is missing/, undefined, undefined]],
-        ["an interrupted conversion", observed, true, [/key is missing/, /cannot go back to observe/, undefined]],
-        ["a managed cluster", managed, true, [undefined, /cannot go back to observe/, undefined]],
+        ["an interrupted conversion", observed, true, [/key is missing/, /cannot go back to "observe"/, undefined]],
+        ["a managed cluster", managed, true, [undefined, /cannot go back to "observe"/, undefined]],
     ] as const) {
         ([undefined, "observe", "manage"] as const).forEach((wanted, index) => {
             it(`${problems[index] ? "refuses" : "accepts"} ${wanted ?? "no key"} for ${title}`, () => {

@@ -14,7 +14,7 @@ const inTurn = "one node at a time";
 const onAws = { platform: "aws", awsZones: ["eu-central-1a", "eu-central-1b"], awsAllowedCidrs: ["203.0.113.7/32"] };
 const pool = { autoscaling: { min: 1, max: 9 } };
 const ofInstances = { controlPlaneNodes: 1, workerNodes: 0, workerPools: { general: pool, batch: pool } };
-const renewed = "instances of general, batch: AWS replaces the instances, maxUnavailable at a time";
+const renewed = "instances of general, batch: AWS replaces the instances in batches of maxUnavailable";
 
 describe("the effect of a change is", () => {
     const cases: { title: string; from?: Record<string, unknown>; to: Record<string, unknown>; expected: string[] }[] =
@@ -52,8 +52,8 @@ describe("the effect of a change is", () => {
                 from: { kubernetesVersion: "1.37.0" },
                 to: { kubernetesVersion: "1.37.1" },
                 expected: [
-                    `${controlPlanes}: its static pods and its kubelet restart, ${inTurn} (kubernetesVersion 1.37.0 to 1.37.1)`,
-                    `${workers}: its kubelet restarts (kubernetesVersion 1.37.0 to 1.37.1)`,
+                    `${controlPlanes}: the static pods and the kubelet restart, ${inTurn} (kubernetesVersion 1.37.0 to 1.37.1)`,
+                    `${workers}: the kubelet restarts (kubernetesVersion 1.37.0 to 1.37.1)`,
                 ],
             },
             {
@@ -61,8 +61,8 @@ describe("the effect of a change is", () => {
                 from: { kubernetesVersion: "1.36.4" },
                 to: { kubernetesVersion: "1.37.1" },
                 expected: [
-                    `${controlPlanes}: the node is drained, then its static pods and its kubelet restart, ${inTurn} (kubernetesVersion 1.36.4 to 1.37.1)`,
-                    `${workers}: the node is drained, then its kubelet restarts (kubernetesVersion 1.36.4 to 1.37.1)`,
+                    `${controlPlanes}: the node is drained, then the static pods and the kubelet restart, ${inTurn} (kubernetesVersion 1.36.4 to 1.37.1)`,
+                    `${workers}: the node is drained, then the kubelet restarts (kubernetesVersion 1.36.4 to 1.37.1)`,
                 ],
             },
             {
@@ -77,8 +77,8 @@ describe("the effect of a change is", () => {
                 to: { etcd: "external", kubernetesVersion: "1.37.1" },
                 expected: [
                     `${members}: etcd 3.6.14 becomes 3.7.3, one member at a time (kubernetesVersion 1.36.4 to 1.37.1)`,
-                    `${controlPlanes}: the node is drained, then its static pods and its kubelet restart, ${inTurn} (kubernetesVersion 1.36.4 to 1.37.1)`,
-                    `${workers}: the node is drained, then its kubelet restarts (kubernetesVersion 1.36.4 to 1.37.1)`,
+                    `${controlPlanes}: the node is drained, then the static pods and the kubelet restart, ${inTurn} (kubernetesVersion 1.36.4 to 1.37.1)`,
+                    `${workers}: the node is drained, then the kubelet restarts (kubernetesVersion 1.36.4 to 1.37.1)`,
                 ],
             },
             {
@@ -211,7 +211,7 @@ describe("the effect of a change is", () => {
                     patches: { "kubeletconfiguration+merge.yaml": "maxPods: 50" },
                 },
                 expected: [
-                    "control-plane-1: its static pods and its kubelet restart, one node at a time (kubernetesVersion 1.37.0 to 1.37.1)",
+                    "control-plane-1: the static pods and the kubelet restart, one node at a time (kubernetesVersion 1.37.0 to 1.37.1)",
                     `${renewed} (kubernetesVersion 1.37.0 to 1.37.1)`,
                     "control-plane-1: the kubelet restarts, pods keep running, one node at a time (kubelet)",
                     `${renewed} (kubelet)`,
@@ -275,7 +275,7 @@ describe("the effect of a change is", () => {
                     },
                 },
                 expected: [
-                    "instances of general: AWS replaces the instances, maxUnavailable at a time (workerPools general)",
+                    "instances of general: AWS replaces the instances in batches of maxUnavailable (workerPools general)",
                 ],
             },
             {
@@ -310,7 +310,7 @@ describe("the effect of a change is", () => {
         const after = clusterOf({}, { "control-plane-1": "2025-12-01", "control-plane-2": "2026-11-21" });
 
         assert.deepEqual(effectLines(before, after), [
-            `control-plane-2: its certificates are renewed and its static pods restart, ${inTurn} (certificates expire soon)`,
+            `control-plane-2: the certificates are renewed and the static pods restart, ${inTurn} (certificates expire soon)`,
         ]);
     });
 
@@ -444,7 +444,7 @@ describe("the effect of a change is", () => {
         const having = { ...without, virtualAddress: "10.0.0.10" };
 
         assert.deepEqual(effectLines(without, having), [
-            "load-balancer, load-balancer-2: these machines provide failover for the virtual IP 10.0.0.10 (virtualAddress)",
+            "load-balancer, load-balancer-2: keepalived provides failover for the virtual IP 10.0.0.10 (virtualAddress)",
         ]);
         assert.deepEqual(effectLines(having, without), [
             "load-balancer, load-balancer-2: the virtual IP 10.0.0.10 is removed (virtualAddress)",

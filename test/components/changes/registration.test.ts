@@ -28,7 +28,7 @@ describe("changed kubelet flags", () => {
             factsOf({ ...aws, workerPools: { batch: { autoscaling: { min: 1, max: 2 }, kubeletExtraArgs } } });
 
         assert.deepEqual(effectLines(withFlags({}), withFlags({ v: 2 })), [
-            "instances of batch: AWS replaces the instances, maxUnavailable at a time (kubeletExtraArgs)",
+            "instances of batch: AWS replaces the instances in batches of maxUnavailable (kubeletExtraArgs)",
         ]);
     });
 });

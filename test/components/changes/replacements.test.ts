@@ -78,7 +78,7 @@ describe("replacing a node's machine", () => {
         Object.fromEntries(members.map((name, index) => [name, `10.0.${net}.3${index + 1} key`]));
     const adminMoves = (machine: string) =>
         `hosts: ${machine} cannot be replaced or get a new SSH login in an update that removes nodes (worker-1), ` +
-        "because it runs kubectl to remove them; change that machine first, and remove the nodes afterwards";
+        "because the removal runs kubectl on that machine; update the machine first, and remove the nodes afterwards";
     const only =
         "replace: control-plane-1 is the only control plane, so no other machine holds the cluster's data; " +
         "set controlPlaneNodes to 3 first, and replace the machine in a second update";
@@ -213,7 +213,7 @@ describe("replacing a node's machine", () => {
             title: "is refused for the only control plane of external etcd, which holds no data",
             from: external(["etcd-1"]),
             to: external(["etcd-1"], { "control-plane-1": 1 }),
-            expected: [only.replace("holds the cluster's data", "serves its API")],
+            expected: [only.replace("holds the cluster's data", "serves the Kubernetes API")],
         },
         {
             title: "is refused for the only control plane when the configuration names another one",
@@ -344,7 +344,7 @@ describe("replacing a node's machine", () => {
     it("is refused for more nodes than Pulumi's parallelism, which would deadlock", () => {
         assert.deepEqual(parallelismRules(cluster(3), cluster(3, many), 4), []);
         assert.deepEqual(parallelismRules(cluster(3), cluster(3, many), 3), [
-            "4 node replacements would wait for each other, but Pulumi runs only 3 operations in parallel; " +
+            "4 node replacements would deadlock, because Pulumi runs only 3 operations in parallel; " +
                 "put PULUMI_PARALLEL=5 in front of the command",
         ]);
     });

@@ -81,14 +81,14 @@ describe("a restore", () => {
             title: "is refused with fewer nodes",
             to: { ...restored, workerNodes: [] },
             expected: [
-                "restoreFrom: a restore and the removal of nodes (w-1) cannot be combined in one update; restore first, then remove the nodes",
+                "restoreFrom: an etcd restore and the removal of nodes (w-1) cannot be combined in one update; restore first, then remove the nodes",
             ],
         },
         {
             title: "is refused with fewer members of etcd",
             to: { ...restored, etcdNodes: ["etcd-1"] },
             expected: [
-                "restoreFrom: a restore and the removal of nodes (etcd-2) cannot be combined in one update; restore first, then remove the nodes",
+                "restoreFrom: an etcd restore and the removal of nodes (etcd-2) cannot be combined in one update; restore first, then remove the nodes",
             ],
         },
         {

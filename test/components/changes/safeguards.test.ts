@@ -17,7 +17,7 @@ describe("ownershipProblems", () => {
         ["accepts its own record", own, /^$/],
         ["accepts a cluster without a record", undefined, /^$/],
         ["accepts a record that an interrupted update left behind", { ...own, serial: "8", digest: "c" }, /^$/],
-        ["refuses a later serial", { ...own, serial: "10" }, /serial 9 while the cluster has serial 10/],
+        ["refuses a later serial", { ...own, serial: "10" }, /serial .* is 9, but the cluster has 10/],
         ["refuses a fork", { ...own, digest: "e" }, /another copy of this Pulumi state/],
         ["refuses another stack", { ...own, "stack-id": "b" }, /belongs to stack id b, not to a/],
         ["refuses another key", { ...own, "etcd-key": "l" }, /its original etcd-key/],

@@ -212,17 +212,17 @@ describe("a change is refused when", () => {
             title: "tokens of running pods would be refused",
             to: clusterOf({ apiServerExtraArgs: '{"service-account-issuer": "https://new"}' }),
             expected:
-                "apiServerExtraArgs: service-account-issuer: tokens of running pods are issued by " +
+                "apiServerExtraArgs: service-account-issuer: the service account tokens of running pods were issued by " +
                 "https://kubernetes.default.svc.cluster.local, and would be rejected; " +
-                "set it to [https://new, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
+                "set the flag to [https://new, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
         },
         {
             title: "tokens of running pods would be for somebody else",
             to: clusterOf({ apiServerExtraArgs: '{"api-audiences": "sts.amazonaws.com"}' }),
             expected:
-                "apiServerExtraArgs: api-audiences: tokens of running pods are issued for " +
+                "apiServerExtraArgs: api-audiences: the service account tokens of running pods were issued for " +
                 "https://kubernetes.default.svc.cluster.local, and would be rejected; " +
-                "set it to [sts.amazonaws.com, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
+                "set the flag to [sts.amazonaws.com, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
         },
         {
             title: "etcd moves to machines of its own",
@@ -241,14 +241,14 @@ describe("a change is refused when", () => {
             to: { kubernetesVersion: "1.35.9" },
             expected:
                 "kubernetesVersion: 1.36.4 cannot become 1.35.9, Kubernetes cannot be downgraded; " +
-                "set 1.36.4 or a later version, or set restoreFrom to a snapshot taken with the older version",
+                "use 1.36.4 or later, or set restoreFrom to an etcd snapshot taken on the version that you want to go back to",
         },
         {
             title: "it is a downgrade by a patch",
             to: { kubernetesVersion: "1.36.3" },
             expected:
                 "kubernetesVersion: 1.36.4 cannot become 1.36.3, Kubernetes cannot be downgraded; " +
-                "set 1.36.4 or a later version, or set restoreFrom to a snapshot taken with the older version",
+                "use 1.36.4 or later, or set restoreFrom to an etcd snapshot taken on the version that you want to go back to",
         },
         {
             title: "it skips a minor",
@@ -322,7 +322,7 @@ describe("a change is refused when", () => {
         for (const after of [other, none]) {
             assert.deepEqual(validateUpdate(audited, after), []);
             assert.deepEqual(validateUpdate(audited, { ...after, ...replacing }), [
-                "apiServerExtraArgs: a file used by a flag (/etc/kubernetes/files/a.yaml) cannot be dropped in an update that adds control " +
+                "apiServerExtraArgs: a flag that refers to a file (/etc/kubernetes/files/a.yaml) cannot be changed or removed in an update that adds control " +
                     "planes (control-plane-1), because new control planes start with the old flags; split this into two updates",
             ]);
         }
@@ -428,7 +428,7 @@ describe("a virtual address for an existing cluster", () => {
     it("is refused if it changes the endpoint, with the alternatives", () => {
         assert.deepEqual(validateUpdate(onHosts(single), onHosts(machines, { virtualAddress: "10.0.0.100" })), [
             "controlPlaneEndpoint: 10.0.0.1:6443 cannot become 10.0.0.100:6443, because this key sets a value that is written into every node and kubeconfig; " +
-                "if the endpoint is an IP address, set virtualAddress to that IP and give the machine that currently uses that IP a new address; " +
+                "if the endpoint is an IP address, use it as virtualAddress and assign a new address to the machine that has it now; " +
                 'if the endpoint is a DNS name, keep the name and point it at virtualAddress (docs/hosts.md, "An address that moves")',
         ]);
     });

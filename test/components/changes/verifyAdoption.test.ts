@@ -60,7 +60,7 @@ describe("machineProblems", () => {
         ["control-plane-1", "its own encryption", { "encryption-file": "/own" }, /provider-config is \/own/],
         ["control-plane-1", "another subnet", { podSubnet: "10.1.0.0/16" }, /^podSubnet/],
         ["control-plane-1", "unlisted nodes", { nodes: "a worker-1 b" }, /nodes a, b$/],
-        ["control-plane-1", "its own pod network", { converted: undefined }, /set cni: none/],
+        ["control-plane-1", "its own pod network", { converted: undefined }, /set `cni: none`/],
         ["control-plane-1", "a newer format", { format: String(stateFormat + 1) }, /newer release/],
     ];
     for (const [name, title, change, problem] of cases) {
@@ -92,7 +92,7 @@ describe("verifyAdoption", () => {
         });
 
         assert.match(JSON.stringify(log), /pulumi up will retry this check/);
-        await assert.rejects(verify({}), /worker-1: the machine or its Node cannot be read/);
+        await assert.rejects(verify({}), /worker-1: could not inspect the machine or its Node object/);
     });
 
     it("refuses a missing key", async () => {

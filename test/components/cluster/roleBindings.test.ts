@@ -17,7 +17,11 @@ describe("the bindings of named kubeconfigs", () => {
         [
             "are cluster-wide without namespaces, and may name a missing role",
             [{ name: "a", user: "u1", role: "own" }],
-            [deletion, "apply ClusterRoleBinding /u1:own", "a has no rights until the ClusterRole own exists"],
+            [
+                deletion,
+                "apply ClusterRoleBinding /u1:own",
+                "the kubeconfig a has no rights until the ClusterRole own exists",
+            ],
         ],
     ] as const) {
         it(title, async () => {

@@ -45,7 +45,7 @@ describe("the keys charts and manifests", () => {
         [{ url: "https://example.com/charts" }, /not a chart archive/],
         [{ url: "https://me:hunter2@example.com/a.tgz?token=hunter2" }, /^(?!.*hunter2).*without credentials/],
         [{ after: "app" }, /cycle/],
-        [{ after: "trafik" }, /not an entry.*traefik/],
+        [{ after: "trafik" }, /not the name of a chart.*traefik/],
         [{ values: { "image.tag": "1" } }, /dotted names/],
         [{ images: "nginx" }, /with a tag/],
     ] as const) {

@@ -9,7 +9,7 @@ describe("names and addresses", () => {
             title: "the endpoint is a URL",
             given: { controlPlaneEndpoint: "https://api:6443" },
             expected: [
-                'controlPlaneEndpoint: "https://api:6443" is not host or host:port; for example api.example.com:6443',
+                'controlPlaneEndpoint: "https://api:6443" is not in the form host or host:port; for example api.example.com:6443',
             ],
         },
         {
@@ -20,7 +20,9 @@ describe("names and addresses", () => {
         {
             title: "the endpoint's port is no decimal number",
             given: { controlPlaneEndpoint: "api:0x1921" },
-            expected: ['controlPlaneEndpoint: "api:0x1921" is not host or host:port; for example api.example.com:6443'],
+            expected: [
+                'controlPlaneEndpoint: "api:0x1921" is not in the form host or host:port; for example api.example.com:6443',
+            ],
         },
         {
             title: "the endpoint is each machine itself",
@@ -42,7 +44,7 @@ describe("names and addresses", () => {
             title: "the endpoint is another address than that of the local load balancer",
             given: { controlPlaneEndpoint: "172.30.0.11" },
             expected: [
-                "controlPlaneEndpoint: 172.30.0.11 is not the load balancer, whose address is 172.30.0.5; use that address, or remove the key",
+                "controlPlaneEndpoint: 172.30.0.11 differs from the load balancer's address, 172.30.0.5; use that address, or remove the key",
             ],
         },
         {
@@ -54,7 +56,7 @@ describe("names and addresses", () => {
             title: "names have an underscore",
             given: { controlPlaneEndpoint: "k8s_api.example.com", certSANs: ["k8s_api"] },
             expected: [
-                'controlPlaneEndpoint: "k8s_api.example.com:6443" is not host or host:port; a DNS name cannot contain "_"',
+                'controlPlaneEndpoint: "k8s_api.example.com:6443" is not in the form host or host:port; a DNS name cannot contain "_"',
                 'certSANs: "k8s_api" is neither an IP address nor a DNS name; a DNS name cannot contain "_"',
             ],
         },

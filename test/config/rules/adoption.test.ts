@@ -21,6 +21,6 @@ describe("adoptionRules", () => {
     }
 
     it("refuses another platform", () => {
-        assertProblem(problemsOf({ adoption: "observe" }), /only a cluster with platform: hosts/);
+        assertProblem(problemsOf({ adoption: "observe" }), /only a cluster with "platform: hosts"/);
     });
 });

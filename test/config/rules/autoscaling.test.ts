@@ -43,7 +43,7 @@ describe("a pool whose instances join by themselves", () => {
         {
             pool: batch,
             on: {},
-            problem: `${key}: autoscaling: platform local does not support autoscaling; use count`,
+            problem: `${key}: autoscaling: platform local does not support autoscaling; set a fixed count`,
         },
         {
             pool: { ...batch, count: 2 },
@@ -65,7 +65,7 @@ describe("a pool whose instances join by themselves", () => {
             pool: { ...batch, labels: { "topology.kubernetes.io/zone": "here", "node.kubernetes.io/tier": "a" } },
             problem:
                 `${key}: label topology.kubernetes.io/zone: a kubelet may not set this label on its own node; ` +
-                "use a label prefix of your own, or node.kubernetes.io",
+                "use the prefix node.kubernetes.io/ or one of your own, such as example.com/",
         },
     ];
 

@@ -17,9 +17,9 @@ describe("the keys of Cilium", () => {
         [{ ciliumChart: "1.20.3" }, /^ciliumChart: "1.20.3" is not VERSION@sha256:DIGEST/],
         [chartOf("../1.20.3"), /is not VERSION@sha256:DIGEST/],
         [chartOf("1.9.0"), /^ciliumChart: 1.9.0 is too old; use 1.19.0 or newer$/],
-        [{ cni: "flannel", ciliumValues: { MTU: 1400 } }, /^ciliumValues: has no effect with cni: flannel/],
+        [{ cni: "flannel", ciliumValues: { MTU: 1400 } }, /^ciliumValues: has no effect with "cni: flannel"/],
         [{ ciliumValues: { kubeProxyReplacement: true } }, /is derived from kubeProxyMode: none/],
-        [{ ciliumValues: { namespaceOverride: "cilium" } }, /runs in kube-system/],
+        [{ ciliumValues: { namespaceOverride: "cilium" } }, /must run in kube-system/],
         [{ ciliumValues: { "hubble.ui.enabled": true } }, /write \{hubble: \{ui: \{enabled: …\}\}\}$/],
     ] as const) {
         it(`refuse ${JSON.stringify(given)}`, () => {

@@ -36,7 +36,7 @@ describe("files for flags of the control plane", () => {
 
         assert.deepEqual(configOf(own).patches, {});
         assert.deepEqual(problemsOf({ ...own, controlPlaneFiles: files }), [
-            "extraVolumes: apiServer: control-plane-files and /etc/kubernetes/files are reserved for controlPlaneFiles; " +
+            "extraVolumes: apiServer: the name control-plane-files and the path /etc/kubernetes/files are reserved for controlPlaneFiles; " +
                 "use another name and mountPath",
         ]);
     });
@@ -46,7 +46,7 @@ describe("files for flags of the control plane", () => {
 
         assert.deepEqual(problemsOf({ controlPlaneFiles: files, apiServerExtraArgs: log }), [
             "apiServerExtraArgs: audit-log-path: kube-apiserver cannot access the host path /etc/kubernetes/files/audit.yaml, which is not mounted; " +
-                "mount its folder with extraVolumes: apiServer",
+                "mount the file's folder with extraVolumes.apiServer",
         ]);
     });
 
@@ -56,7 +56,7 @@ describe("files for flags of the control plane", () => {
         assert.deepEqual(problemsOf({ controlPlaneFiles: files, apiServerExtraArgs: flag }), []);
         assert.deepEqual(problemsOf({ controlPlaneFiles: files, apiServerExtraArgs: other }), [
             "apiServerExtraArgs: audit-policy-file: kube-apiserver cannot access the host path /etc/kubernetes/files/audit.yml, which is not mounted; " +
-                "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount its folder with extraVolumes: apiServer",
+                "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
         ]);
     });
 

@@ -16,7 +16,7 @@ describe("extra flags", () => {
             },
             expected: [
                 "apiServerExtraArgs: etcd-servers is set by kubeadm for each node; leave it out",
-                "schedulerExtraArgs: leader-elect must stay true, or several instances would be active at once; leave it out",
+                "schedulerExtraArgs: leader-elect must stay true, or several replicas of this component would be active at once; leave it out",
             ],
         },
         {
@@ -36,11 +36,11 @@ describe("extra flags", () => {
             expected: [
                 "apiServerExtraArgs: etcd-prefix must not change, or the API server would not find its data in etcd; " +
                     "leave it out",
-                "apiServerExtraArgs: bind-address must stay 0.0.0.0 for the load balancer and the health checks; " +
+                "apiServerExtraArgs: bind-address must stay 0.0.0.0 so that the load balancer and health checks can connect; " +
                     "leave it out",
                 "etcdExtraArgs: force-new-cluster would make each member form a new single-member cluster whenever it starts; " +
                     "leave it out, and use restoreFrom to recover from lost quorum",
-                "etcdExtraArgs: wal-dir would move etcd data to where it is not found after a restart or restore; leave it out",
+                "etcdExtraArgs: wal-dir must not change, or etcd would not find its data after a restart or restore; leave it out",
                 "etcdExtraArgs: strict-reconfig-check must stay true, or a membership change could lose quorum; " +
                     "leave it out",
                 "etcdExtraArgs: unsafe-no-fsync loses data when a machine crashes; leave it out",
@@ -59,9 +59,9 @@ describe("extra flags", () => {
             },
             expected: [
                 "apiServerExtraArgs: audit-policy-file: kube-apiserver cannot access the host path /etc/kubernetes/audit.yaml, " +
-                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount its folder with extraVolumes: apiServer",
+                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
                 "schedulerExtraArgs: config: kube-scheduler cannot access the host path /etc/kubernetes/pki/scheduler.yaml, " +
-                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount its folder with extraVolumes: scheduler",
+                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.scheduler",
             ],
         },
         {
@@ -86,13 +86,13 @@ describe("extra flags", () => {
             },
             expected: [
                 "apiServerExtraArgs: tls-sni-cert-key: kube-apiserver cannot access the host path /srv/b.key, which is not mounted; " +
-                    "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount its folder with extraVolumes: apiServer",
+                    "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
                 "apiServerExtraArgs: token-auth-file: kube-apiserver cannot access the host path /etc/kubernetes/tokens.csv, which is not mounted; " +
-                    "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount its folder with extraVolumes: apiServer",
+                    "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
                 "controllerManagerExtraArgs: tls-private-key-file: kube-controller-manager cannot access the host path /srv/manager.key, " +
-                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount its folder with extraVolumes: controllerManager",
+                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.controllerManager",
                 "schedulerExtraArgs: client-ca-file: kube-scheduler cannot access the host path /etc/kubernetes/pki/ca.crt, which is not mounted; " +
-                    "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount its folder with extraVolumes: scheduler",
+                    "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.scheduler",
                 "etcdExtraArgs: auth-token: etcd cannot access the host path /srv/a.key, which is not mounted; " +
                     "put the file on each control plane, under /etc/kubernetes/pki/etcd",
             ],
@@ -120,7 +120,7 @@ describe("extra flags", () => {
             given: { apiServerExtraArgs: { "encryption-provider-config": "/etc/kubernetes/pki/../encryption.yaml" } },
             expected: [
                 "apiServerExtraArgs: encryption-provider-config: kube-apiserver cannot access the host path /etc/kubernetes/encryption.yaml, " +
-                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount its folder with extraVolumes: apiServer",
+                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
             ],
         },
         {
@@ -188,7 +188,7 @@ describe("extra flags", () => {
             title: "a time of leader election has no unit",
             given: { schedulerExtraArgs: { "leader-elect-retry-period": 2 } },
             expected: [
-                'schedulerExtraArgs: leader-elect-retry-period: "2" is not a duration; for example 30s or 1h30m',
+                'schedulerExtraArgs: leader-elect-retry-period: "2" is not a duration; use a value such as 30s or 1h30m',
             ],
         },
         {
@@ -243,8 +243,8 @@ describe("extra flags", () => {
             expected: [
                 'apiServerExtraArgs: enable-admission-plugins: "AlwaysPullImages,EventRateLimit" lacks NodeRestriction, ' +
                     "which stops a kubelet from modifying other nodes; write NodeRestriction,AlwaysPullImages,EventRateLimit",
-                "apiServerExtraArgs: disable-admission-plugins: ServiceAccount must stay enabled, or kubelets would be unrestricted or pods " +
-                    "would get no tokens; do not list required plugins in this flag",
+                "apiServerExtraArgs: disable-admission-plugins: ServiceAccount must stay enabled; the cluster needs NodeRestriction " +
+                    "to limit kubelets and ServiceAccount to give pods tokens, so do not list either in this flag",
             ],
         },
         {
@@ -254,7 +254,7 @@ describe("extra flags", () => {
                 patches: { "kubeletconfiguration.yaml": "tlsCertFile: /etc/own.crt" },
             },
             expected: [
-                "apiServerExtraArgs: kubelet-certificate-authority would break logs and exec on kubelets whose " +
+                "apiServerExtraArgs: kubelet-certificate-authority would break kubectl logs and exec for kubelets whose " +
                     "certificates are not signed by the cluster CA; leave it out",
             ],
         },
@@ -275,7 +275,7 @@ describe("extra flags", () => {
             given: { controllerManagerExtraArgs: { controllers } },
             expected: [
                 `controllerManagerExtraArgs: controllers: "${controllers}" disables ${missing}, which the cluster needs; ` +
-                    "write *,bootstrapsigner,tokencleaner followed by the controllers to disable, each prefixed with a dash",
+                    "start the list with *,bootstrapsigner,tokencleaner and add -NAME for each controller to disable",
             ],
         })),
         {
@@ -324,7 +324,7 @@ describe("extra flags", () => {
                 'apiServerExtraArgs: audit-log-maxage: "08" is not a whole number of at most 15 digits',
                 'apiServerExtraArgs: goaway-chance: "often" is not a number',
                 'apiServerExtraArgs: profiling: "no" is neither true nor false',
-                'apiServerExtraArgs: event-ttl: "1d" is not a duration; for example 30s or 1h30m',
+                'apiServerExtraArgs: event-ttl: "1d" is not a duration; use a value such as 30s or 1h30m',
                 'etcdExtraArgs: quota-backend-bytes: "1.5" is not a whole number of at most 15 digits',
             ],
         },

@@ -25,7 +25,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             expected: [
                 "kubelet: serverTLSBootstrap makes kubelets wait for certificates that nothing approves, " +
                     "so logs and exec fail on every node; leave it out",
-                "kubelet: registerNode must stay true for nodes to join; leave it out",
+                "kubelet: registerNode must stay true, or nodes cannot join; leave it out",
                 "kubelet: port cannot change: firewall rules and health checks use the default port; leave it out",
                 "kubelet: healthzPort cannot change: kubeadm checks kubelet health on the default port; leave it out",
                 "kubelet: address would give all nodes the same address; leave it out",
@@ -99,7 +99,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             given: { kubeProxyMode: "none" },
             expected: [
                 "kubeProxyMode: none requires a pod network that implements Services, and flannel does not; " +
-                    "remove kubeProxyMode, set cni: cilium, or set cni: none and install such a network",
+                    'remove kubeProxyMode, or set "cni: cilium", or set "cni: none" and install such a network',
             ],
         },
         {
@@ -112,7 +112,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             given: { kubeProxy: { bindAddress: "10.0.0.11", hostnameOverride: "worker-1" } },
             expected: [
                 "kubeProxy: bindAddress would give all nodes the same address; leave it out",
-                "kubeProxy: hostnameOverride is set to the name of each node; leave it out",
+                "kubeProxy: hostnameOverride is set automatically to the name of each node; leave it out",
             ],
         },
         {
@@ -155,14 +155,14 @@ describe("fields of the kubelet and of kube-proxy", () => {
                 "kubelet: podPidsLimit: 0.5 is not a whole number of at most 15 digits",
                 "kubelet: volumePluginDir: [10] is not text",
                 'kubelet: failSwapOn: "no" is neither true nor false',
-                "kubelet: shutdownGracePeriod: 30 is not a duration; for example 30s or 1h30m",
-                'kubelet: syncFrequency: "1 minute" is not a duration; for example 30s or 1h30m',
+                "kubelet: shutdownGracePeriod: 30 is not a duration; use a value such as 30s or 1h30m",
+                'kubelet: syncFrequency: "1 minute" is not a duration; use a value such as 30s or 1h30m',
                 'kubelet: clusterDNS: "10.96.0.10" is not a list of strings',
-                'kubelet: kubeReserved: {"cpu":"100m","memory":[500]} is not a map of strings; for example {memory: "500Mi"}',
+                'kubelet: kubeReserved: {"cpu":"100m","memory":[500]} is not a map of strings; use the form {memory: "500Mi"}',
                 'kubelet: featureGates: {"NodeSwap":"on"} is not a map of true or false values',
                 'kubelet: staticPodURLHeader: {"Accept":"text/plain"} is not a map of lists',
                 'kubelet: memoryThrottlingFactor: "0,8" is not a number',
-                "kubelet: logging.flushFrequency: true is not a duration; for example 30s or 1h30m",
+                "kubelet: logging.flushFrequency: true is not a duration; use a value such as 30s or 1h30m",
             ],
         },
         {

@@ -38,7 +38,7 @@ describe("httpProxy", () => {
             [],
             [],
             [
-                "httpProxy: is stored in plain text; encrypt it with npm run pulumi -- config set --secret httpProxy < FILE",
+                "httpProxy: is stored in plain text; encrypt it with npm run pulumi -- config set --secret httpProxy < FILE, where FILE contains the value",
             ],
         ]);
     });
@@ -75,7 +75,7 @@ describe("the exceptions of a proxy", () => {
 
     it("are no patterns", () => {
         assert.deepEqual(problemsOf({ httpProxy, noProxy: ["10.*"] }), [
-            'noProxy: "10.*" is not a name, an address or a CIDR; for example example.com or 10.0.0.0/8',
+            'noProxy: "10.*" is not a name, an address or a CIDR; use a value such as example.com or 10.0.0.0/8',
         ]);
     });
 });

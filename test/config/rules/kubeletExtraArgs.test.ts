@@ -28,7 +28,7 @@ describe("kubeletExtraArgs", () => {
         [{ root_dir: "/data" }, /is not a flag of kubelet; did you mean root-dir/],
         [{ "system-reserved": "memory=1GB" }, /"1GB" is not a/],
         [{ "feature-gates": "MountPropagation=true" }, /MountPropagation/],
-        [{ "cloud-provider": "openstack" }, /use external/],
+        [{ "cloud-provider": "openstack" }, /set the flag to external/],
         [{ "node-labels": "a=b,node-role.kubernetes.io/worker=" }, /a kubelet may not set node-role/],
         [{ "node-labels": "a=b/c" }, /"b\/c" is not a valid value/],
         [{ v: [] }, /has an empty list/],

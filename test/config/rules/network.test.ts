@@ -14,7 +14,7 @@ describe("the network", () => {
             title: "policies are to be enforced in a pod network of the user's own",
             given: { cni: "none", networkPolicies: "enforced" },
             expected: [
-                "networkPolicies: enforced requires cni: flannel or cilium; with cni: none, your own pod network enforces NetworkPolicies; set networkPolicies: none",
+                'networkPolicies: enforced cannot be combined with "cni: none", which leaves NetworkPolicies to your own pod network; set "networkPolicies: none"',
             ],
         },
         {
@@ -63,7 +63,7 @@ describe("the network", () => {
             },
             expected: [
                 "podSubnet: 10.244.0.0/16 has room for 256 nodes with a /24 each, but the cluster needs 280, " +
-                    "55 of them for surge nodes during replacements; use a /15 or a shorter prefix",
+                    "55 of them only while nodes are being replaced; use a /15 or a shorter prefix",
             ],
         },
         {
@@ -71,7 +71,7 @@ describe("the network", () => {
             given: { ...aws, workerNodes: 252, replace: ["worker-1", "worker-2"] },
             expected: [
                 "podSubnet: 10.244.0.0/16 has room for 256 nodes with a /24 each, but the cluster needs 257, " +
-                    "2 of them for surge nodes during replacements; use a /15 or a shorter prefix",
+                    "2 of them only while nodes are being replaced; use a /15 or a shorter prefix",
             ],
         },
         {
@@ -143,16 +143,16 @@ describe("the network", () => {
             },
             expected: [
                 "controllerManagerExtraArgs: node-cidr-mask-size: kubeadm ignores this flag, and would reject podSubnet 10.244.0.0/25 " +
-                    "as smaller than one node CIDR; use node-cidr-mask-size-ipv4",
+                    "because it is smaller than the default /24 per node; use node-cidr-mask-size-ipv4",
             ],
         },
         {
             title: "a node has more pods than addresses for them",
             given: { kubelet: { maxPods: 256 }, workerPools: { gpu: { count: 1, kubelet: { maxPods: 500 } } } },
             expected: [
-                "kubelet: maxPods: 256 exceeds the IP capacity of each node's /24 of podSubnet; " +
+                "kubelet: maxPods: 256 exceeds the IP capacity of each node's /24 pod CIDR; " +
                     "use up to 255, or a lower node-cidr-mask-size in controllerManagerExtraArgs (existing nodes keep their current pod CIDR)",
-                "workerPools: gpu: kubelet: maxPods: 500 exceeds the IP capacity of each node's /24 of podSubnet; " +
+                "workerPools: gpu: kubelet: maxPods: 500 exceeds the IP capacity of each node's /24 pod CIDR; " +
                     "use up to 255, or a lower node-cidr-mask-size in controllerManagerExtraArgs (existing nodes keep their current pod CIDR)",
             ],
         },
@@ -160,7 +160,7 @@ describe("the network", () => {
             title: "a node has more pods than addresses of the part for IPv4",
             given: { kubelet: { maxPods: 64 }, controllerManagerExtraArgs: { "node-cidr-mask-size-ipv4": "26" } },
             expected: [
-                "kubelet: maxPods: 64 exceeds the IP capacity of each node's /26 of podSubnet; " +
+                "kubelet: maxPods: 64 exceeds the IP capacity of each node's /26 pod CIDR; " +
                     "use up to 63, or a lower node-cidr-mask-size-ipv4 in controllerManagerExtraArgs (existing nodes keep their current pod CIDR)",
             ],
         },
@@ -199,7 +199,7 @@ describe("the network", () => {
             title: "the endpoint lies among the Services",
             given: { controlPlaneEndpoint: "10.96.0.1" },
             expected: [
-                "controlPlaneEndpoint: 10.96.0.1 lies in serviceSubnet 10.96.0.0/12; use an address outside of it",
+                "controlPlaneEndpoint: 10.96.0.1 lies in serviceSubnet 10.96.0.0/12; use an address outside that subnet",
             ],
         },
     ];

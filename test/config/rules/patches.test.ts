@@ -17,7 +17,7 @@ describe("patches", () => {
             given: { patches: { "etcd0.yaml": "# later" } },
             expected: [
                 "patches: etcd0.yaml has no fields to patch; provide a map of fields, " +
-                    "or end the file name in +json for a list of JSON patch operations",
+                    "or, for a JSON patch, add +json before the file extension",
             ],
         },
         {
@@ -25,7 +25,7 @@ describe("patches", () => {
             given: { patches: { "etcd0+merge.yaml": "[{op: remove, path: /spec/priority}]" } },
             expected: [
                 "patches: etcd0+merge.yaml has no fields to patch; provide a map of fields, " +
-                    "or end the file name in +json for a list of JSON patch operations",
+                    "or, for a JSON patch, add +json before the file extension",
             ],
         },
         ...["{}", "[]", "[{op: ad, path: /spec}]", "[{op: add}]", "[a]"].map((patch) => ({

@@ -8,7 +8,7 @@ describe("the keys of ingress", () => {
         [{ traefik: { replicas: "3" } }, /use 1 to 2/],
         [{ traefik: { flags: { "--entryPoints.web.address": ":81" } } }, /would cut Traefik off/],
         [{ traefik: { maxConnections: 3001 } }, /maxconn 8002/],
-        [{ haproxy: { sections: "listen web\n  bind *:80" } }, /is already in the configuration/],
+        [{ haproxy: { sections: "listen web\n  bind *:80" } }, /is generated for Traefik/],
         [{ apiServerExtraArgs: { "service-node-port-range": "31000-32000" } }, /widen that range/],
         [{ localHttpPort: 16443 }, /already used as localApiPort/],
     ] as const) {
@@ -34,7 +34,7 @@ describe("loadBalancerAddresses", () => {
         ["172.30.0.200/24", /has host bits set/],
         ["172.30.0.220-172.30.0.200", /ends before/],
         ["10.0.0.1", /not within localSubnet/],
-        ["172.30.0.102", /addresses for machines/],
+        ["172.30.0.102", /IP range for machines/],
         ["172.30.0.208/28,172.30.0.210", /an earlier entry/],
         ["172.30.0.240-172.30.0.254", /^loadBalancerAddresses: /],
     ] as const) {

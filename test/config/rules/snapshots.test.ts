@@ -39,7 +39,7 @@ describe("etcdSnapshots", () => {
         {
             title: "text",
             given: "6h",
-            expected: 'etcdSnapshots: "6h" is not a map; for example {a: b}',
+            expected: 'etcdSnapshots: "6h" is not a map; use the form {a: b}',
         },
     ];
 

@@ -31,7 +31,7 @@ describe("volumes and variables of static pods", () => {
         {
             title: "no list",
             given: audit,
-            expected: "extraVolumes: apiServer: " + `${JSON.stringify(audit)} is not a list; for example [a, b]`,
+            expected: "extraVolumes: apiServer: " + `${JSON.stringify(audit)} is not a list; use the form [a, b]`,
         },
         {
             title: "a field that there is not",
@@ -49,7 +49,7 @@ describe("volumes and variables of static pods", () => {
         {
             title: "a name that is no label",
             given: [{ ...audit, name: "Audit" }],
-            expected: 'extraVolumes: apiServer: "Audit" is not a DNS label; for example audit',
+            expected: 'extraVolumes: apiServer: "Audit" is not a DNS label; use a name such as audit',
         },
         {
             title: "a volume of kubeadm's",
@@ -83,7 +83,7 @@ describe("volumes and variables of static pods", () => {
             title: "a path from somewhere",
             given: [{ ...audit, hostPath: "srv/audit" }],
             expected:
-                'extraVolumes: apiServer: audit: "srv/audit" is not an absolute path; for example /etc/kubernetes/audit',
+                'extraVolumes: apiServer: audit: "srv/audit" is not an absolute path; use a path such as /etc/kubernetes/audit',
         },
         {
             title: "a type that there is not",
@@ -142,7 +142,7 @@ describe("volumes and variables of static pods", () => {
         assert.deepEqual(problemsOf({ apiServerExtraArgs, extraVolumes: { apiServer: [slashed] } }), []);
         assert.deepEqual(problemsOf({ apiServerExtraArgs, extraVolumes: { scheduler: [audit] } }), [
             "apiServerExtraArgs: audit-policy-file: kube-apiserver cannot access the host path /etc/kubernetes/audit/policy.yaml, which is not mounted; " +
-                "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount its folder with extraVolumes: apiServer",
+                "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
         ]);
     });
 });

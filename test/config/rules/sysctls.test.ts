@@ -66,12 +66,12 @@ describe("sysctls", () => {
         {
             name: "vm max_map_count",
             value: 262144,
-            problem: " is not a valid kernel parameter name; for example vm.max_map_count",
+            problem: " is not a valid kernel parameter name; use a name such as vm.max_map_count",
         },
         {
             name: "net.core/../../../etc/passwd",
             value: 1,
-            problem: " is not a valid kernel parameter name; for example vm.max_map_count",
+            problem: " is not a valid kernel parameter name; use a name such as vm.max_map_count",
         },
         {
             name: "vm.max_map_cuont",

@@ -10,14 +10,14 @@ describe("the Kubernetes version", () => {
             title: "the version is two numbers",
             given: { kubernetesVersion: "1.37" },
             expected: [
-                `kubernetesVersion: "1.37" is not a full version (major.minor.patch); for example ${defaultKubernetes}`,
+                `kubernetesVersion: "1.37" is not a full version (major.minor.patch); use a version such as ${defaultKubernetes}`,
             ],
         },
         {
             title: "the patch is a wildcard",
             given: { kubernetesVersion: "v1.37.x" },
             expected: [
-                `kubernetesVersion: "1.37.x" is not a full version (major.minor.patch); for example ${defaultKubernetes}`,
+                `kubernetesVersion: "1.37.x" is not a full version (major.minor.patch); use a version such as ${defaultKubernetes}`,
             ],
         },
         {

@@ -34,12 +34,12 @@ describe("values", () => {
         {
             title: "a list is a map",
             given: { certSANs: { a: "b" } },
-            expected: ['certSANs: {"a":"b"} is not a list; for example [a, b]'],
+            expected: ['certSANs: {"a":"b"} is not a list; use the form [a, b]'],
         },
         {
             title: "a map is a list",
             given: { workerLabels: ["a"] },
-            expected: ['workerLabels: ["a"] is not a map; for example {a: b}'],
+            expected: ['workerLabels: ["a"] is not a map; use the form {a: b}'],
         },
         {
             title: "a variable has no value",
@@ -87,8 +87,8 @@ describe("values", () => {
             title: "a plugin that must stay is behind a space",
             given: { apiServerExtraArgs: { "disable-admission-plugins": "DefaultStorageClass, ServiceAccount" } },
             expected: [
-                "apiServerExtraArgs: disable-admission-plugins: ServiceAccount must stay enabled, or kubelets would be unrestricted " +
-                    "or pods would get no tokens; do not list required plugins in this flag",
+                "apiServerExtraArgs: disable-admission-plugins: ServiceAccount must stay enabled; the cluster needs NodeRestriction " +
+                    "to limit kubelets and ServiceAccount to give pods tokens, so do not list either in this flag",
             ],
         },
         {

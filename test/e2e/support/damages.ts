@@ -142,7 +142,7 @@ export function deletedNode(name: string): Damage {
 /** Fills an etcd that has a small quota with old revisions of one key. */
 export const fullEtcd: Damage = {
     script: "while head -c 1000000 /dev/zero | tr '\\0' x | etcd put /filler; do :; done",
-    finding: /etcd has the alarm NOSPACE/,
+    finding: /etcd has raised the alarm NOSPACE/,
 };
 
 export const editedCorefile: Damage = {
@@ -195,7 +195,7 @@ export const leftovers: readonly Damage[] = [
     // https://github.com/kubernetes/kubeadm/issues/1432
     {
         script: "etcd member add old --learner --peer-urls https://127.0.0.1:1",
-        finding: /member of etcd that never started/,
+        finding: /member of etcd, but has never started/,
     },
     {
         script: created({ apiVersion: "v1", kind: "Node", metadata: { name: "old" } }),

@@ -57,7 +57,7 @@ describe("npm run release", () => {
         const { status, stderr } = release();
 
         assert.equal(status, 1);
-        assert.match(stderr, /scenarios: not yet passed on the current code: upgrade;/);
+        assert.match(stderr, /scenarios: these tests have not yet passed on the current code: upgrade;/);
     });
 
     it("writes nothing for a package that loads only in the checkout", () => {

@@ -23,7 +23,7 @@ describe("a release", () => {
             title: `the version ${version}`,
             given: { version },
             packed: whole,
-            expected: `package.json: "${version}" is not a valid release version; for example 1.2.3 or 1.2.3-rc.1`,
+            expected: `package.json: "${version}" is not a valid release version; use the form 1.2.3 or 1.2.3-rc.1`,
         })),
         {
             title: "another version of the plugin",
@@ -80,7 +80,7 @@ describe("a release", () => {
         ["## Unreleased\n- Pools.", `"## Unreleased" has entries; rename it to ${wanted}`],
         [
             `## Unreleased\n- Zones.\n${section}`,
-            '"## Unreleased" has entries; move them to 1.2.0, or raise the version',
+            '"## Unreleased" has entries; move the entries to section 1.2.0, or raise the version',
         ],
         ["## 1.2.0\n- Pools.", `"## 1.2.0" has no valid date; write ${wanted}`],
         ["## 1.2.0 - 2026-02-30\n- Pools.", `"## 1.2.0 - 2026-02-30" has no valid date; write ${wanted}`],

@@ -104,7 +104,7 @@ function bottom(boxes: readonly Box[]): number {
     return Math.max(0, ...boxes.map(({ y, height }) => y + height));
 }
 
-/** Edges from each load balancer to the API servers, colored by its health checks. */
+/** Draws a line from each load balancer to each API server. The color shows the health check result. */
 function edges(top: readonly Box[], middle: readonly Box[], status: Status): string[] {
     return top.flatMap((from) =>
         middle.map((to) => {

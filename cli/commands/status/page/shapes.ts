@@ -67,7 +67,7 @@ export function labelSvg(boxes: readonly Pick<Box, "y">[], text: string): string
     return first === undefined ? "" : `<text class="label" x="16" y="${px(first.y - 10)}">${escape(text)}</text>`;
 }
 
-/** A machine as a small square, for large clusters. */
+/** Draws a machine as a small square, to save space in the diagram of a large cluster. */
 export function squareSvg(args: {
     readonly name: string;
     readonly health: Health;

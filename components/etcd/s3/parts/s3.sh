@@ -12,7 +12,7 @@ put_object() {
   answer=$(put_with_retries "$@" --header 'If-None-Match: *')
   [[ ${answer: -3} != 501 ]] || answer=$(put_with_retries "$@")
   case ${answer: -3} in
-  # 412: an earlier run uploaded the object, but was killed before recording that.
+  # HTTP 412 means that the object exists: an earlier run uploaded it, but was killed before recording the upload.
   200 | 412) return ;;
   # Print only the code and message: the rest of the response may contain the session token.
   [3-5]??) echo "HTTP ${answer: -3} $(xml_field Code <<<"$answer"): $(xml_field Message <<<"$answer")" ;;

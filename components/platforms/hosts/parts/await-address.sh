@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Waits for the machine's address: some clouds attach the private network after the server has started.
+# Waits until a network interface has the IP $ADDRESS, because some clouds attach the private network after boot.
 : "${ADDRESS:?}" "${ROLE:?}"
 
 await_address() {

@@ -6,7 +6,7 @@ readonly records=/usr/local/lib/pulumi-kubeadm
 # The ownership file, which marks the machine as in use. Its three lines are the cluster, machine id and node name.
 readonly machine_of=/var/lib/pulumi-kubeadm/machine-of
 readonly haproxy_ca=/etc/haproxy/kubernetes-ca.crt
-# The drop-in for the kubelet's service that claim-machine.sh installs.
+# claim-machine.sh installs this systemd drop-in for the kubelet.
 readonly kubelet_settings=/etc/systemd/system/kubelet.service.d/pulumi-kubeadm.conf
 
 clear_machine() {
@@ -22,7 +22,8 @@ clear_machine() {
   remove_empty "${kubelet_settings%/*}"
   systemctl daemon-reload
   remove /var/cache/pulumi-kubeadm /var/log/pulumi-kubeadm /run/pulumi-kubeadm.sums "$records"
-  # Remove the ownership file's directory last, so that the next `pulumi up` can still finish an interrupted reset.
+  # Remove this directory last. It records which cluster owns the machine, and the next `pulumi up` needs that record to
+  # finish an interrupted reset.
   remove /var/lib/pulumi-kubeadm
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Writes the ownership file on a machine of an adopted cluster, without resetting the machine.
+# Marks a machine of an existing kubeadm cluster as owned by this stack, without resetting the machine.
 # The Pulumi program has already compared the machine's CA with the cluster's.
 : "${CLUSTER:?}" "${IDENTITY:?}" "${machine_of:?}" "${records:?}"
 
@@ -17,11 +17,11 @@ take_over() {
   if [[ -s /etc/kubernetes/kubelet.conf ]]; then
     clear_annotation "$(cat "$state/node-name" 2>/dev/null || echo "$NODE")"
   fi
-  # Mark the machine as adopted. If $records had no marker file, claim-machine.sh could mistake the ownership file for a
-  # leftover of an interrupted `pulumi up`.
+  # Add a marker file to $records. If that directory is empty, claim-machine.sh may conclude that nothing was ever
+  # installed here and discard $machine_of, the file that names the machine's owner.
   install -D --mode 0644 /dev/null "$records/adopted"
-  # Preserve the ownership file's modification time: when clear-machine.sh resets the machine, it deletes only the CNI
-  # files that are newer than the ownership file.
+  # Preserve the modification time of $machine_of. When clear-machine.sh resets the machine, it deletes only the CNI
+  # files that are newer than that file.
   [[ -z $owner ]] || since=$(stat --format @%Y "$machine_of")
   put_file "$machine_of.adopted" 0644 "$CLUSTER"$'\n'"$IDENTITY"$'\n'"$NODE"
   touch --date "$since" "$machine_of.adopted"

@@ -54,7 +54,7 @@ describe("Gateway API's conformance suite", () => {
     it("tells a missing GatewayClass from an unreachable cluster", async () => {
         for (const kubectl of ["", "[[ $3 != crd ]] || echo found"]) {
             sandbox.stub("kubectl", kubectl);
-            await assert.rejects(cluster.check(), /no GatewayClass traefik; set ingress: traefik and gatewayApi: true/);
+            await assert.rejects(cluster.check(), /no GatewayClass traefik; .*ingress: traefik.*gatewayApi: true/);
         }
         sandbox.stub("kubectl", "echo refused >&2; exit 1");
         await assert.rejects(cluster.check(), /failed: refused/);

@@ -172,7 +172,7 @@ describe("npm stop", () => {
         ["--stack", 1, /argument missing/],
         ["staging", 1, /too many arguments/],
         ["--force", 1, /unknown option '--force'/],
-        ["--stack=staging", 0, /no state of stack staging was found/],
+        ["--stack=staging", 0, /no Pulumi state was found for stack staging/],
         ["--stack=..", 1, /"\.\." is not a stack name/],
         ["--stack=", 1, /"" is not a stack name/],
     ] as const) {
@@ -276,7 +276,7 @@ describe("npm stop", () => {
         it("destroys one that does not answer, and says what may be left", () => {
             stub("kubectl", "exit 1");
 
-            assert.match(stop().stderr, /load balancers with the tag elbv2\.k8s\.aws\/cluster: dev\n/);
+            assert.match(stop().stderr, /load balancers that have the tag elbv2\.k8s\.aws\/cluster: dev\n/);
             assert.deepEqual(destroying(), destroyed);
         });
     });

@@ -113,7 +113,7 @@ describe("importing a kubeadm configuration", () => {
     });
 
     for (const [text, error] of [
-        ["", /has no document of kind ClusterConfiguration/],
+        ["", /has no YAML document of any supported kind: ClusterConfiguration/],
         ["config: {}", /without apiVersion or kind/],
         [cluster.replace("v1beta4", "v1beta2"), /kubeadm config migrate/],
         [`${cluster}{% if ha %}\nclusterName: a\n`, /line 4 is a template directive/],

@@ -54,7 +54,7 @@ describe("the folder of a web server", () => {
 
     for (const [path, expected] of [
         [file.path, /the file's checksum is not/],
-        ["SHA256SUMS", /has no checksum for this file/],
+        ["SHA256SUMS", /has no checksum for the requested file/],
     ] as const) {
         it(`gets nothing where ${path} was changed`, async () => {
             disk.write(`/from/${path}`, "other");

@@ -36,7 +36,7 @@ describe("pushing Traefik from a folder", () => {
     });
 
     it("refuses the offline build", async () => {
-        await assert.rejects(push("offline-build"), /older Traefik, which lacks security fixes/);
+        await assert.rejects(push("offline-build"), /older Traefik .* lacks security fixes/);
         assert.deepEqual(sandbox.calls("skopeo"), []);
     });
 });

@@ -32,7 +32,7 @@ describe("a stack that a backend of the user's does not have", () => {
             assert.equal(
                 run.stderr,
                 "there is no stack dev in s3://states; npm start creates it, and npm run pulumi -- stack init creates an empty one. " +
-                    "If it belongs to an organization, use PULUMI_STACK=ORGANIZATION/dev\n",
+                    "If the stack belongs to an organization, use PULUMI_STACK=ORGANIZATION/dev\n",
             );
             assert.deepEqual(calls(), ["--non-interactive stack select dev"]);
         });

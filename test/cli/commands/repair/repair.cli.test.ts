@@ -24,7 +24,7 @@ describe("pulumi-kubeadm repair", () => {
     });
 
     for (const [title, flags, code, message, repairs] of [
-        ["changes nothing without a terminal or --yes", "", 2, /no terminal to confirm on/, /^$/],
+        ["changes nothing without a terminal or --yes", "", 2, /confirming requires a terminal/, /^$/],
         [
             "only shows the plan with --dry-run",
             "--dry-run",

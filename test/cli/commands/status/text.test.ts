@@ -76,7 +76,7 @@ COULD NOT BE CHECKED
       inspect the file with openssl x509 -text -in FILE
 
 GOOD TO KNOW
-  worker-1: cannot be checked for drift, because no file checksums are saved on it
+  worker-1: cannot be checked for drift, because the machine has no saved file checksums
       the checksums will be saved the next time npm start reconfigures this machine
 `,
         );

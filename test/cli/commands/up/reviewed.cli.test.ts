@@ -79,7 +79,7 @@ describe("npm start -- --reviewed", () => {
         },
         {
             options: "--reviewed reviewed.json --target x",
-            expected: "--target cannot be combined with --reviewed: the review covers the whole update\n",
+            expected: "--target cannot be combined with --reviewed: it could alter the reviewed update\n",
         },
     ];
     mistakes.forEach(({ options, expected }) => {

@@ -31,7 +31,7 @@ describe("the health rule for drift", () => {
 
     it("notes a machine without a record", () => {
         assert.deepEqual(findings({ machines: { "worker-1": { recordedFiles: undefined } } }), [
-            "note, drift, worker-1: cannot be checked for drift, because no file checksums are saved on it",
+            "note, drift, worker-1: cannot be checked for drift, because the machine has no saved file checksums",
         ]);
     });
 });

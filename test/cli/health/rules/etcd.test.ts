@@ -56,7 +56,7 @@ describe("the health rule for etcd", () => {
                     return [name, { etcd: { ...etcdAnswers(members, name), alarms } }];
                 }),
             ),
-            expected: [`wrong, etcd, ${third}: etcd has the alarm NOSPACE`],
+            expected: [`wrong, etcd, ${third}: etcd has raised the alarm NOSPACE`],
         },
         {
             title: "reports an alarm of a member that does not answer",
@@ -71,7 +71,7 @@ describe("the health rule for etcd", () => {
             },
             expected: [
                 `wrong, etcd, ${third}: etcd is not healthy: connection refused`,
-                `wrong, etcd, ${third}: etcd has the alarm NOSPACE`,
+                `wrong, etcd, ${third}: etcd has raised the alarm NOSPACE`,
             ],
         },
         {
@@ -97,7 +97,7 @@ describe("the health rule for etcd", () => {
         {
             title: "reports a member that never started, by the id that etcdctl takes",
             machines: listing([...all, { ID: "255" }]),
-            expected: ["wrong, etcd, member ff: is a member of etcd that never started"],
+            expected: ["wrong, etcd, member ff: is a member of etcd, but has never started"],
         },
         {
             title: "reports a learner",

@@ -108,7 +108,7 @@ describe("the checks before an update", () => {
         {
             title: "its file must exist",
             env: { PULUMI_CONFIG_PASSPHRASE_FILE: "/nowhere" },
-            expected: /^PULUMI_CONFIG_PASSPHRASE_FILE is \/nowhere, which cannot be read$/,
+            expected: /^PULUMI_CONFIG_PASSPHRASE_FILE points to \/nowhere, which cannot be read$/,
         },
     ];
     for (const { title, env, file = "", isTerminal = false, expected = /^$/ } of passphrases) {

@@ -40,7 +40,7 @@ describe("the network of local machines", () => {
             title: "hides a part of a larger one, which goes on working",
             routes: [{ device: "tun0", to: "172.16.0.0/12" }],
             expected:
-                "note localSubnet: while the cluster runs, 172.30.0.0/24 shadows part of the route to 172.16.0.0/12 on tun0",
+                "note localSubnet: while the cluster runs, 172.30.0.0/24 takes precedence over part of this computer's route to 172.16.0.0/12 on tun0",
         },
         {
             title: "is apart from others",

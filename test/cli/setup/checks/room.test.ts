@@ -43,7 +43,7 @@ describe("the disk for what is missing", () => {
         assert.deepEqual(diskFindings([cache, { ...docker, device: 1 }]), [
             {
                 isProblem: true,
-                text: "this computer has 10.0 GB of disk free for /home/me/.cache and /var/lib/docker; 11.0 GB are needed",
+                text: "this computer has 10.0 GB of free disk space for /home/me/.cache and /var/lib/docker; 11.0 GB are needed",
             },
         ]);
     });

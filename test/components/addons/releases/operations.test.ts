@@ -158,7 +158,7 @@ describe("operations on releases", () => {
             chart(settings),
             /Helm release shop\/app/,
         ],
-        ["an unknown kind", web, manifest(settings, widget), /has no kind Widget/],
+        ["an unknown kind", web, manifest(settings, widget), /does not serve the kind Widget/],
     ] as const) {
         it(`refuse ${title}, and change nothing`, async () => {
             admin.put([existing]);

@@ -67,7 +67,7 @@ describe("a snapshot that is fetched from S3", () => {
             { url: "s3://backups/prod" },
             new RegExp(`the newest snapshot in this folder is ${urlOf(14)}$`),
         ],
-        ["is an empty folder", { url: "s3://backups/pro" }, /it is not a folder that contains snapshots either$/],
+        ["is an empty folder", { url: "s3://backups/pro" }, /no snapshots were found under that URL either$/],
     ];
     for (const [title, given, message] of refused) {
         it(`is refused and leaves nothing when it ${title}`, async () => {

@@ -36,9 +36,9 @@ describe("the subnets of a VPC that was there", () => {
             from: inVpc({ publicSubnets }),
             to: inVpc({ privateSubnets: ["subnet-1a", "subnet-3b"], publicSubnets: otherSubnets }),
             expected: [
-                "awsVpc: privateSubnets: subnet-1a, subnet-1b cannot become subnet-1a, subnet-3b, " +
+                "awsVpc: privateSubnets: cannot change from subnet-1a, subnet-1b to subnet-1a, subnet-3b, " +
                     `because machines and load balancers use the current subnets; ${apart}`,
-                "awsVpc: publicSubnets: subnet-2a, subnet-2b cannot become subnet-2a, subnet-3b, " +
+                "awsVpc: publicSubnets: cannot change from subnet-2a, subnet-2b to subnet-2a, subnet-3b, " +
                     `because machines and load balancers use the current subnets; ${apart}`,
             ],
         },
@@ -154,10 +154,10 @@ describe("the disks of machines on AWS", () => {
 
     it("do not become smaller", () => {
         assert.deepEqual(validateUpdate(large, disks({ batch: { disk: 60 } })), [
-            "awsMachines: batch: disk: 100 GiB cannot become 60, because the volumes of batch-1, batch-2 cannot shrink; " +
+            "awsMachines: batch: disk: cannot change from 100 GiB to 60, because the volumes of batch-1, batch-2 cannot shrink; " +
                 'restore the previous value, or add these machines to the "replace" list in the same edit, ' +
                 "which deletes all data on their disks",
-            "awsMachines: bastion: disk: 32 GiB cannot become 16, because the volumes of bastion cannot shrink; " +
+            "awsMachines: bastion: disk: cannot change from 32 GiB to 16, because the volumes of bastion cannot shrink; " +
                 'restore the previous value, or add these machines to the "replace" list in the same edit, ' +
                 "which deletes all data on their disks",
         ]);
@@ -174,8 +174,8 @@ describe("the disks of machines on AWS", () => {
 
         assert.deepEqual(validateUpdate(large, larger), []);
         assert.deepEqual(effectLines(large, { ...larger, generations: { "batch-2": 1 } }), [
-            "control-plane-1: its volume grows to 60 GiB, and its file system grows at the next boot (awsMachines)",
-            "batch-1: its volume grows to 200 GiB, and its file system grows at the next boot (awsMachines)",
+            "control-plane-1: the disk grows to 60 GiB, and its file system grows at the next boot (awsMachines)",
+            "batch-1: the disk grows to 200 GiB, and its file system grows at the next boot (awsMachines)",
             "batch-2: another machine joins first, then the old node is drained and removed (replace)",
         ]);
     });

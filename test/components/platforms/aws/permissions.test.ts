@@ -227,7 +227,7 @@ describe("a look at the caller's permissions", () => {
         assert.deepEqual(permissionProblems(seen), []);
         assert.equal(
             uncheckedPermissions(seen),
-            "permissions are not checked: AccessDenied: iam:SimulatePrincipalPolicy",
+            "could not check IAM permissions: AccessDenied: iam:SimulatePrincipalPolicy",
         );
     });
 
@@ -246,7 +246,7 @@ describe("a look at the caller's permissions", () => {
         assert.deepEqual(permissionProblems(seen), []);
         assert.equal(
             uncheckedPermissions(seen),
-            "permissions are not checked: IAM's simulator denies ec2:DescribeAvailabilityZones, " +
+            "could not check IAM permissions: the IAM policy simulator is unreliable in this account: it denies ec2:DescribeAvailabilityZones, " +
                 "although arn:aws:iam::111122223333:role/deployer is allowed to call it",
         );
     });

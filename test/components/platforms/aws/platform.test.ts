@@ -564,7 +564,7 @@ describe("platform aws", () => {
         it("refuses smaller ones, which AWS does not make of them", async () => {
             await assert.rejects(
                 make({ ...small, awsMachines: { worker: { disk: 20 } } }, machines),
-                /has 1 problem:\n {2}awsMachines: worker: disk: 40 GiB cannot become 20, because the volume of worker-1 cannot shrink; /,
+                /has 1 problem:\n {2}awsMachines: worker: disk: cannot change from 40 GiB to 20, because the volume of worker-1 cannot shrink; /,
             );
         });
 

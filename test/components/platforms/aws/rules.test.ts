@@ -95,13 +95,13 @@ describe("the keys of platform aws", () => {
         {
             title: "a VPC that is made and is there",
             given: { awsVpc: { id: "vpc-1a", cidr: "10.0.0.0/16" } },
-            expected: ["awsVpc: cidr and nat apply only to a new VPC; remove them, or remove id"],
+            expected: ["awsVpc: `cidr` and `nat` apply only to a new VPC; remove them, or remove `id`"],
         },
         {
             title: "subnets without their VPC",
             given: { awsVpc: { privateSubnets: ["subnet-1a"] } },
             expected: [
-                "awsVpc: privateSubnets and publicSubnets require an existing VPC; set id, or remove both lists",
+                "awsVpc: privateSubnets and publicSubnets require an existing VPC; set `id`, or remove both lists",
             ],
         },
         {
@@ -155,11 +155,11 @@ describe("the keys of platform aws", () => {
             },
             expected: [
                 'awsBastion: host: "http://bastion" is neither a name nor an address; for example bastion.example.com',
-                'awsBastion: user: "Admin!" is not a valid user name; for example admin',
+                'awsBastion: user: "Admin!" is not a valid user name; use a name such as admin',
                 'awsBastion: hostKey: "ssh-rsa AAAA" is neither an ed25519 nor an ecdsa host key; copy the key from the bastion\'s ' +
                     "/etc/ssh/ssh_host_ed25519_key.pub, or in FIPS mode from ssh_host_ecdsa_key.pub",
                 'awsBastion: from: "sg" is not an IPv4 CIDR; for example 10.0.0.10/32; ' +
-                    "or give the bastion's security group, for example sg-0a1b2c3d",
+                    "alternatively, use the bastion's security group id, for example sg-0a1b2c3d",
             ],
         },
         {
@@ -181,7 +181,7 @@ describe("the keys of platform aws", () => {
             title: "a bastion without its key",
             given: { ...withBastion, awsBastionKey: "" },
             expected: [
-                "awsBastionKey: the SSH private key for the bastion is missing; " +
+                "awsBastionKey: the SSH private key for the bastion is missing; run " +
                     "npm run pulumi -- config set --secret awsBastionKey < FILE",
             ],
         },
@@ -189,7 +189,7 @@ describe("the keys of platform aws", () => {
             title: "a key that is none, without showing it",
             given: { ...withBastion, awsBastionKey: "~/.ssh/bastion" },
             expected: [
-                "awsBastionKey: the value is not a private key; npm run pulumi -- config set --secret awsBastionKey < FILE",
+                "awsBastionKey: the value is not an SSH private key; run npm run pulumi -- config set --secret awsBastionKey < FILE",
             ],
         },
         ...[
@@ -246,7 +246,7 @@ describe("the keys of platform aws", () => {
             title: "control planes that AWS may end at any time",
             given: { awsMachines: { "control-plane": { spot: true } } },
             expected: [
-                "awsMachines: control-plane: spot: AWS may terminate spot instances at any time; only worker pools can use them",
+                "awsMachines: control-plane: spot: only worker pools can use spot instances, because AWS may terminate such instances at any time",
             ],
         },
         {

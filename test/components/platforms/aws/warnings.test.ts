@@ -56,7 +56,7 @@ describe("the preview of platform aws", () => {
 
         assert.deepEqual(await warningsOf({ awsVpc: { cidr: "10.0.0.0/24" }, workerPools }), [
             "awsVpc: cidr: 10.0.0.0/24 has 59 addresses per zone, but while machines are being replaced a zone " +
-                "may need 60; use a larger CIDR for a new cluster, or fewer machines",
+                "may need 60; use fewer machines or, if the cluster does not exist yet, a larger CIDR",
         ]);
     });
 

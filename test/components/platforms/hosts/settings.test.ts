@@ -105,7 +105,7 @@ describe("machines that are there", () => {
             given: { hosts: hostsOf([...names, "master1"]) },
             expected: [
                 'hosts: "master1" is not a machine of this cluster; ' +
-                    "name it after its role in the cluster: load-balancer, control-plane-1 and worker-1",
+                    "rename the entry; valid names include load-balancer, control-plane-1 and worker-1",
             ],
         },
         {
@@ -137,7 +137,7 @@ describe("machines that are there", () => {
             title: "the way of the user's is not named",
             given: { hosts: hostsOf(["admin", "control-plane-1", "worker-1"]) },
             expected: [
-                'controlPlaneEndpoint: without a load-balancer entry under "hosts", set this key to the address of your own load balancer (for example api.example.com:6443), or set virtualAddress',
+                'controlPlaneEndpoint: is missing, and "hosts" has no load-balancer entry; set this key to the address of your own load balancer (for example api.example.com:6443), or set virtualAddress',
             ],
         },
         {
@@ -198,7 +198,7 @@ describe("machines that are there", () => {
             given: changed({ host: "10.0.0.256", user: "The Admin", hostKey: "ssh-rsa AAAA" }),
             expected: [
                 'hosts: worker-1: host: "10.0.0.256" is neither a name nor an address; for example node.example.com',
-                'hosts: worker-1: user: "The Admin" is not a valid user name; for example admin',
+                'hosts: worker-1: user: "The Admin" is not a valid user name; use a name such as admin',
                 'hosts: worker-1: hostKey: "ssh-rsa AAAA" is neither an ed25519 nor an ecdsa host key; ' +
                     "copy the key from the machine's /etc/ssh/ssh_host_ed25519_key.pub, or in FIPS mode from ssh_host_ecdsa_key.pub",
             ],
@@ -216,7 +216,7 @@ describe("machines that are there", () => {
             title: "there is no key",
             given: { hosts: machines, hostsKey: "" },
             expected: [
-                "hostsKey: the SSH private key for all machines is missing; npm run pulumi -- config set --secret hostsKey < FILE, or set hostsAgent to true to use your SSH agent",
+                "hostsKey: the SSH private key for all machines is missing; run npm run pulumi -- config set --secret hostsKey < FILE, or set `hostsAgent: true` to use your SSH agent",
             ],
         },
         {

@@ -49,7 +49,7 @@ describe("virtualAddress", () => {
             title: "the address of a machine",
             given: { hosts: pair, virtualAddress: "10.0.0.1" },
             expected: [
-                'virtualAddress: 10.0.0.1 is the address of load-balancer under the "hosts" key; ' +
+                'virtualAddress: 10.0.0.1 is already assigned to load-balancer in "hosts"; ' +
                     "choose an unused address, or give load-balancer a different one",
             ],
         },
@@ -79,8 +79,8 @@ describe("virtualAddress", () => {
             title: "another address or port as the endpoint",
             given: { hosts: pair, controlPlaneEndpoint: "10.0.0.1:443" },
             expected: [
-                "controlPlaneEndpoint: the API does not listen on port 443 of virtualAddress; use 6443",
-                "controlPlaneEndpoint: 10.0.0.1 is not the virtualAddress 10.0.0.100; remove controlPlaneEndpoint, or use a DNS name that resolves to the virtual IP",
+                "controlPlaneEndpoint: the virtual IP does not serve the API on port 443; use 6443",
+                "controlPlaneEndpoint: 10.0.0.1 does not match virtualAddress 10.0.0.100; remove controlPlaneEndpoint, or use a DNS name that resolves to the virtual IP",
             ],
         },
         {

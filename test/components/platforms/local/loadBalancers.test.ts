@@ -29,8 +29,8 @@ describe("load balancers of platform local", () => {
     for (const [title, before, after, expected] of [
         ["may become two", {}, pair, /^$/],
         ["do not become two while a node leaves", {}, { ...pair, workerNodes: 1 }, /^localLoadBalancers: .*worker-2/],
-        ["do not become one again", pair, {}, /^localLoadBalancers: 2 cannot become 1/],
-        ["keep the way to the machines", {}, overPort, /^localSshPort: none cannot become 16022/],
+        ["do not become one again", pair, {}, /^localLoadBalancers: cannot change from 2 to 1/],
+        ["keep the way to the machines", {}, overPort, /^localSshPort: cannot change from none to 16022/],
     ] as const) {
         it(title, () => {
             assert.match(validateUpdate(factsOf(before), factsOf(after)).join("\n"), expected);
@@ -40,7 +40,7 @@ describe("load balancers of platform local", () => {
     it("tell that the second one takes the address", () => {
         assert.match(
             effectLines(factsOf({}), factsOf(pair)).join("\n"),
-            /load-balancer-2: this load balancer takes over the API address/,
+            /load-balancer-2: the API server's IP moves to this machine/,
         );
     });
 

@@ -78,7 +78,7 @@ describe("a cluster of plain kubeadm", function () {
             assert.deepEqual(await cluster.readyNodes(), nodeNames);
             assert.ok(existsSync(resolve(project, await cluster.backup())));
             for (const command of ["repair", "reboot"]) {
-                assert.match((await cluster.cli([command]).finished).output, /is refused, .* set to observe/);
+                assert.match((await cluster.cli([command]).finished).output, /is refused, .* set to "observe"/);
             }
             await site.hasSameContainers();
         });
