@@ -116,7 +116,7 @@ function serviceAccountTokenRules(before: ClusterFacts, next: ClusterFacts): str
 function rejectedTokensMessage(flag: string, description: string, instead: readonly string[]): string {
     return (
         `apiServerExtraArgs: ${flag}: the service account tokens of running pods were ${description}, and would be rejected; ` +
-        `set the flag to [${instead.join(", ")}], and remove the last entry after a day, when the tokens have been refreshed`
+        `set the flag to [${instead.join(", ")}], and remove the old values after a day, when the tokens have been refreshed`
     );
 }
 
@@ -179,7 +179,7 @@ function versionRules(before: ClusterFacts, after: ClusterFacts): string[] {
  */
 export function versionChangeProblems(from: string, to: string): string[] {
     const reason = downgrade(from, to) ?? skippedMinor(from, to);
-    return reason === undefined ? [] : [`kubernetesVersion: ${from} cannot become ${to}, ${reason}`];
+    return reason === undefined ? [] : [`kubernetesVersion: ${from} cannot become ${to}, because ${reason}`];
 }
 
 function downgrade(before: string, after: string): string | undefined {

@@ -28,7 +28,7 @@ export async function waitUntilReady(
     if (nodes.length === 0 || pods.some((line) => /BackOff|Err|Invalid/.test(line))) {
         throw new Error([problem, ...pods.slice(0, 5)].join("\n"));
     }
-    api.client.warn(`${problem}; the cause may be that ${nodes.join(", ")} is down or cordoned`);
+    api.client.warn(`${problem}; the cause may be nodes that are down or cordoned: ${nodes.join(", ")}`);
     return false;
 }
 

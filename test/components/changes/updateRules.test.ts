@@ -214,7 +214,7 @@ describe("a change is refused when", () => {
             expected:
                 "apiServerExtraArgs: service-account-issuer: the service account tokens of running pods were issued by " +
                 "https://kubernetes.default.svc.cluster.local, and would be rejected; " +
-                "set the flag to [https://new, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
+                "set the flag to [https://new, https://kubernetes.default.svc.cluster.local], and remove the old values after a day, when the tokens have been refreshed",
         },
         {
             title: "tokens of running pods would be for somebody else",
@@ -222,7 +222,7 @@ describe("a change is refused when", () => {
             expected:
                 "apiServerExtraArgs: api-audiences: the service account tokens of running pods were issued for " +
                 "https://kubernetes.default.svc.cluster.local, and would be rejected; " +
-                "set the flag to [sts.amazonaws.com, https://kubernetes.default.svc.cluster.local], and remove the last entry after a day, when the tokens have been refreshed",
+                "set the flag to [sts.amazonaws.com, https://kubernetes.default.svc.cluster.local], and remove the old values after a day, when the tokens have been refreshed",
         },
         {
             title: "etcd moves to machines of its own",
@@ -240,21 +240,21 @@ describe("a change is refused when", () => {
             title: "it is a downgrade by a minor",
             to: { kubernetesVersion: "1.35.9" },
             expected:
-                "kubernetesVersion: 1.36.4 cannot become 1.35.9, Kubernetes cannot be downgraded; " +
+                "kubernetesVersion: 1.36.4 cannot become 1.35.9, because Kubernetes cannot be downgraded; " +
                 "use 1.36.4 or later, or set restoreFrom to an etcd snapshot taken on the version that you want to go back to",
         },
         {
             title: "it is a downgrade by a patch",
             to: { kubernetesVersion: "1.36.3" },
             expected:
-                "kubernetesVersion: 1.36.4 cannot become 1.36.3, Kubernetes cannot be downgraded; " +
+                "kubernetesVersion: 1.36.4 cannot become 1.36.3, because Kubernetes cannot be downgraded; " +
                 "use 1.36.4 or later, or set restoreFrom to an etcd snapshot taken on the version that you want to go back to",
         },
         {
             title: "it skips a minor",
             to: { kubernetesVersion: "1.38.0" },
             expected:
-                "kubernetesVersion: 1.36.4 cannot become 1.38.0, minor versions cannot be skipped; upgrade to 1.37 first",
+                "kubernetesVersion: 1.36.4 cannot become 1.38.0, because minor versions cannot be skipped; upgrade to 1.37 first",
         },
         {
             title: "control planes would leave together with an upgrade",
