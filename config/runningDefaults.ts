@@ -1,4 +1,4 @@
-import { knownCharts } from "../base/cilium";
+import { defaultChart, knownCharts } from "../base/cilium";
 import { isGiven } from "./readKeys";
 
 /** The running cluster's settings, read from the stack output `facts`. They are the defaults for unset config keys. */
@@ -18,10 +18,11 @@ export function withRunningDefaults(
 ): Readonly<Record<string, string>> {
     const hasCilium = ciliumVersion !== undefined && /cilium/i.test(texts["cni"] ?? "");
     const chart = knownCharts.find(({ version }) => hasCilium && version === ciliumVersion);
+    // Keys at the current default stay unset. Otherwise the second update would see a changed configuration.
     const running = {
         ...(kubernetesVersion ? { kubernetesVersion } : {}),
-        ...(hasCilium ? { hubbleRenewal: String(hubbleRenewal) } : {}),
-        ...(chart && { ciliumChart: `${chart.version}@sha256:${chart.sha256}` }),
+        ...(hasCilium && !hubbleRenewal ? { hubbleRenewal: "false" } : {}),
+        ...(chart && chart !== defaultChart ? { ciliumChart: `${chart.version}@sha256:${chart.sha256}` } : {}),
     };
     return { ...texts, ...Object.fromEntries(Object.entries(running).filter(([key]) => !isGiven(texts[key]))) };
 }

@@ -13,7 +13,7 @@ describe("oldKeyUsers", () => {
     ].join("\n");
     for (const [title, phase, output, warning] of [
         ["names older pods with a token", "sign", `${published}${users}end`, /API: shop\/old$/],
-        ["names older token Secrets", "finish", `${published}${users}end`, /them: ci\/old$/],
+        ["names older token Secrets", "finish", `${published}${users}end`, /continue: ci\/old$/],
         ["names at most 30", "sign", `${published}${users.repeat(32)}end`, /: (\S+ ){30}and 2 more$/],
         ["is silent without any", "sign", `${published}end`, undefined],
         ["warns of a truncated answer", "finish", published, /could not list/],
