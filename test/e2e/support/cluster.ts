@@ -55,6 +55,7 @@ export class LocalCluster {
     /** All that the engine has written to its output. */
     readonly outputs: string[] = [];
     private readonly configFile: string;
+    private readonly initialSettings: Settings | undefined;
     private started: Promise<unknown> | undefined;
     private runs = 0;
 
@@ -65,6 +66,7 @@ export class LocalCluster {
     ) {
         this.folder = join(project, ".state", stack);
         this.configFile = join(project, `Pulumi.${stack}.yaml`);
+        this.initialSettings = settings;
         if (settings !== undefined) {
             this.configure({});
         }
@@ -138,6 +140,16 @@ export class LocalCluster {
     async isStarted(): Promise<void> {
         this.started ??= this.start(...verbose).succeeds();
         await this.started;
+    }
+
+    /** Starts the cluster with its initial settings plus `changes`, or undoes the edits of earlier scenarios. */
+    async reset(changes: Settings = {}): Promise<void> {
+        const isRunning = this.started !== undefined;
+        this.overwrite({ ...this.initialSettings, ...changes });
+        await this.isStarted();
+        if (isRunning) {
+            await this.start().succeeds();
+        }
     }
 
     /** `npm stop`, and the end of its configuration and archives. */

@@ -1,6 +1,6 @@
 import { localCluster } from "./clusters";
 
-/** The cluster that all changes of day two are made to, one after another. */
+/** Shared by several scenarios, which run in any order. Each one starts with `cluster.reset()`. */
 export const cluster = localCluster("e2e-day2", 243, {
     controlPlaneNodes: 3,
     workerNodes: 2,

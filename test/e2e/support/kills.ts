@@ -14,9 +14,12 @@ export interface KilledChange {
 /** The moments to be tried: "3" are the first three, "4-10" those after them up to the tenth, which is the last. */
 const wanted = process.env["E2E_KILLS"] ?? "2";
 const [, from = "1", to] = /^(?:(\d+)-)?(\d+)$/.exec(wanted) ?? [];
-if (to === undefined) {
+if (to === undefined || Number(from) < 1 || Number(from) > Number(to)) {
     throw new Error(`E2E_KILLS: ${wanted} is neither a number of kills nor a range of them, such as 4-10`);
 }
+
+/** How often a scenario without a list of moments repeats its kill. */
+export const killCount = process.env["E2E_KILLS"] === undefined ? 1 : Number(to) - Number(from) + 1;
 
 /** One test for each moment: the engine is killed then, and the next update brings the change while the API answers. */
 export function survivesKills(
@@ -24,7 +27,7 @@ export function survivesKills(
     { before: settings, change, moments }: KilledChange,
     hasCome: () => Promise<void>,
 ): void {
-    beforeEach(() => isAsBefore(cluster, settings));
+    beforeEach(() => cluster.reset(settings));
 
     for (const [step, milliseconds] of moments.slice(Number(from) - 1, Number(to))) {
         it(`comes with the next up when the engine was killed ${milliseconds} ms into ${step}`, async () => {
@@ -54,7 +57,7 @@ export function survivesLoss(
     { before: settings, change, machine, moment, flags }: LossyChange,
     hasCome: () => Promise<void>,
 ): void {
-    before(() => isAsBefore(cluster, settings));
+    before(() => cluster.reset(settings));
 
     it("is got over by the next up, and the API answers all the time", async () => {
         await underTraffic(cluster.api, 5, async () => {
@@ -69,10 +72,4 @@ export function survivesLoss(
         await isSettled(cluster);
         await hasCome();
     }).timeout(3_000_000);
-}
-
-async function isAsBefore(cluster: LocalCluster, settings: Settings): Promise<void> {
-    await cluster.isStarted();
-    cluster.configure(settings);
-    await cluster.start().succeeds();
 }

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { killCount } from "../../support/kills";
 import { lengthOf } from "../../../support/spans";
 import type { LocalCluster } from "../../support/cluster";
 import { controlPlanes, localCluster } from "../../support/clusters";
@@ -12,7 +13,6 @@ import { now, type Use, uses, Workload } from "../../support/workload";
 const longestGapSeconds = 3;
 /** kube-proxy writes its rules once a second at most. */
 const afterKnownSeconds = 2;
-const kills = Number(process.env["E2E_KILLS"] ?? "1");
 const columns = ["api", ...uses] as const;
 
 interface Loss {
@@ -72,8 +72,8 @@ describe("a machine that dies", () => {
             before(() => cluster.isStarted());
             after(() => rows.push(`${kind} | ${rowOf(all)}`));
 
-            for (let kill = 0; kill < kills; kill++) {
-                it(`is missed by nobody once Kubernetes knows, ${kill + 1} of ${kills}`, async () => {
+            for (let kill = 0; kill < killCount; kill++) {
+                it(`is missed by nobody once Kubernetes knows, ${kill + 1} of ${killCount}`, async () => {
                     const cost = await costOfKill(cluster, await choose(kill));
                     all.push(cost);
                     console.log(`      ${rowOf([cost])}`);

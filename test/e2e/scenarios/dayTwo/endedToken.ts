@@ -21,12 +21,10 @@ const cases: readonly Joining[] = [
 ];
 
 describe("an update that goes on when the token of a node has ended", () => {
-    before(() => cluster.isStarted());
+    beforeEach(() => cluster.reset({ workerNodes: 3 }));
 
     for (const { node, change, step } of cases) {
         it(`admits ${node} again`, async () => {
-            cluster.configure({ workerNodes: 3, replace: [] });
-            await cluster.start().succeeds();
             const container = cluster.container(node);
 
             await underTraffic(cluster.api, 5, async () => {

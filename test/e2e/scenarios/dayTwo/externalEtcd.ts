@@ -6,7 +6,7 @@ import { isHealthyWith } from "../../support/status";
 import { cluster } from "../../support/etcdCluster";
 
 describe("external etcd", () => {
-    before(() => cluster.isStarted());
+    before(() => cluster.reset());
 
     it("has three members with a vote, and a cluster that needs no second update", async () => {
         await isSettled(cluster);

@@ -82,11 +82,7 @@ for (const { title, workers, ...change } of changes) {
 }
 
 describe("another machine for a control plane that is taken back in the middle", () => {
-    before(async () => {
-        await cluster.isStarted();
-        cluster.configure({ replace: [] });
-        await cluster.start().succeeds();
-    });
+    before(() => cluster.reset());
 
     const moments: readonly { title: string; moment: Moment }[] = [
         { title: "leaves the control plane a member again", moment: ["delete-replaced control-plane-3-token", 10] },

@@ -9,7 +9,7 @@ const needy = ["control-plane-2", "worker-1"];
 
 describe("machines whose updates wait for a reboot", () => {
     before(async () => {
-        await cluster.isStarted();
+        await cluster.reset();
         await Promise.all(needy.map((machine) => cluster.onMachine(machine, "touch /run/reboot-required")));
     });
 

@@ -12,7 +12,7 @@ describe("settings of a cluster that runs", () => {
     let nodes: string[] = [];
 
     before(async () => {
-        await cluster.isStarted();
+        await cluster.reset();
         nodes = await cluster.readyNodes();
     });
 

@@ -14,8 +14,6 @@ describe("certificates that have all ended, so that no API server answers", () =
         await isSilent(cluster);
     });
 
-    after(forgetSettings);
-
     it("are renewed by the update that finds them due, with which the cluster is back", async () => {
         cluster.configure({ renewCertificatesBefore: 90 });
 
@@ -31,8 +29,6 @@ describe("certificates that have all ended, so that no API server answers", () =
 
 describe("a certificate that ends in 60 days", () => {
     before(() => endIn60Days(["control-plane-2"]));
-
-    after(forgetSettings);
 
     it("is seen by an update that is about something else, and named in the outputs", async () => {
         await change(cluster, { schedulerExtraArgs: { v: "1" } }, { machines: controlPlanes });
@@ -58,14 +54,8 @@ describe("a certificate that ends in 60 days", () => {
 
 /** Gives these control planes certificates that end in 60 days, which is not yet soon. */
 async function endIn60Days(machines: readonly string[]): Promise<void> {
-    await cluster.isStarted();
-    cluster.configure({ renewCertificatesBefore: 30 });
-    await cluster.start().succeeds();
+    await cluster.reset({ renewCertificatesBefore: 30 });
     await Promise.all(machines.map((machine) => shortenCertificate(cluster, machine, 60)));
-}
-
-function forgetSettings(): void {
-    cluster.configure({ renewCertificatesBefore: undefined, schedulerExtraArgs: undefined });
 }
 
 /** How many days the stack says that the certificates of a control plane have left. */

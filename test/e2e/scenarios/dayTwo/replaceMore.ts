@@ -6,7 +6,7 @@ import { cluster } from "../../support/dayTwoCluster";
 import { controlPlanesAre, machineOf } from "../../support/nodes";
 
 describe("another machine", () => {
-    before(() => cluster.isStarted());
+    before(() => cluster.reset());
 
     it("comes for all three control planes in one edit, one after another", async () => {
         const before = await Promise.all(controlPlanes.map((node) => machineOf(cluster, node)));

@@ -6,10 +6,7 @@ import { killedAt } from "../../support/interrupted";
 import { dataOf, lose, loseQuorum, restore, write } from "../../support/restores";
 
 describe("external etcd that is lost", () => {
-    before(async () => {
-        cluster.configure({ workerNodes: 1, replace: [] });
-        await cluster.start().succeeds();
-    });
+    before(() => cluster.reset({ workerNodes: 1 }));
 
     it("is as its snapshot on new machines, with all of the cluster's machines lost", async () => {
         // What this client knows of the CA and of itself is from before the loss.

@@ -21,7 +21,7 @@ const edits: readonly (readonly [string, Settings])[] = [
 ];
 
 describe("what npm run review says of an edit", () => {
-    before(() => cluster.isStarted());
+    before(() => cluster.reset());
 
     for (const [title, edit] of edits) {
         it(`is what the update does, machine by machine, in that order: ${title}`, async () => {

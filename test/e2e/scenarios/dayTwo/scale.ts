@@ -8,7 +8,7 @@ const clusterSteps = ["declare", "load-balancer-haproxy"];
 const gapOfFewMembers = 20;
 
 describe("the number of control planes", () => {
-    before(() => cluster.isStarted());
+    before(() => cluster.reset());
 
     const sizes: { from: number; to: number; changed: number[]; longestGapSeconds?: number }[] = [
         { from: 3, to: 5, changed: [4, 5] },

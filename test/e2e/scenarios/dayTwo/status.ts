@@ -13,7 +13,7 @@ const pki = "/etc/kubernetes/pki";
 
 describe("npm run status", () => {
     before(async () => {
-        await cluster.isStarted();
+        await cluster.reset();
         await isHealthy();
     });
 

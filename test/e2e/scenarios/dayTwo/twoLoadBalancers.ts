@@ -9,7 +9,7 @@ import { holderOfAddress } from "../../support/loadBalancers";
 import { isHealthyWith } from "../../support/status";
 
 describe("two local load balancers", () => {
-    before(() => cluster.isStarted());
+    before(() => cluster.reset());
 
     it("take over from a single one by an edit, while the API answers the nodes", async () => {
         await updated({ localLoadBalancers: 2 });

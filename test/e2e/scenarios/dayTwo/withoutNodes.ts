@@ -4,9 +4,7 @@ import { cluster } from "../../support/dayTwoCluster";
 
 describe("a worker that is taken out by its name", () => {
     before(async () => {
-        await cluster.isStarted();
-        cluster.configure({ workerNodes: 3 });
-        await cluster.start().succeeds();
+        await cluster.reset({ workerNodes: 3 });
         await cluster.kubectl(["apply", "--filename", "-"], await keptPod());
         await cluster.kubectl(["rollout", "status", "deployment/kept", "--timeout", "120s"]);
     });

@@ -25,7 +25,7 @@ SystemdCgroup = true
 `;
 
 describe("a new pool of workers, and one worker more", () => {
-    before(() => cluster.isStarted());
+    before(() => cluster.reset());
 
     it("come without a step of any other node", async () => {
         await change(
