@@ -5,6 +5,8 @@ import { createSecureContext } from "node:tls";
 import { accessOf } from "../../../cli/health/askApi";
 
 const limitMilliseconds = 2000;
+/** Left to negotiate, Node 20 and the API server pick P-384, which triples the CPU time of each handshake. */
+const ecdhCurve = "X25519";
 
 /** Calls to the API server, each with a connection of its own and a limit of two seconds. */
 export class ApiClient {
@@ -20,7 +22,7 @@ export class ApiClient {
         const { ca, cert, key, server: own } = accessOf(readFileSync(kubeconfigFile, "utf8"));
         this.server = server ?? own;
         this.agent = new Agent({
-            secureContext: createSecureContext({ ca, cert, key, allowPartialTrustChain: true }),
+            secureContext: createSecureContext({ ca, cert, key, allowPartialTrustChain: true, ecdhCurve }),
             keepAlive,
             maxCachedSessions: 0,
         });

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 
 /** What the engine did with one resource. */
 export interface Step {
@@ -50,6 +50,9 @@ export function nameOf(urn: string): string {
 
 /** The file that `pulumi up --event-log FILE` writes. */
 export class EventLog {
+    private readonly parsed: EngineEvent[] = [];
+    private parsedBytes = 0;
+
     constructor(readonly file: string) {}
 
     /** The steps so far that are more than a look, in their order. */
@@ -92,12 +95,16 @@ export class EventLog {
         return this.steps().some((step) => step.name === name);
     }
 
-    private events(): EngineEvent[] {
-        if (!existsSync(this.file)) {
-            return [];
+    /** Parses each line only once: tests poll a log of several megabytes, on the same CPUs as the cluster. */
+    private events(): readonly EngineEvent[] {
+        if ((statSync(this.file, { throwIfNoEntry: false })?.size ?? 0) > this.parsedBytes) {
+            const content = readFileSync(this.file);
+            // The last line may be incomplete.
+            const end = content.lastIndexOf("\n") + 1;
+            const lines = content.toString("utf8", this.parsedBytes, end).split("\n").slice(0, -1);
+            this.parsed.push(...lines.map((line) => JSON.parse(line) as EngineEvent));
+            this.parsedBytes = end;
         }
-        // An engine that was killed leaves half a line.
-        const lines = readFileSync(this.file, "utf8").split("\n").slice(0, -1);
-        return lines.map((line) => JSON.parse(line) as EngineEvent);
+        return this.parsed;
     }
 }

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import { killCount } from "../../support/kills";
 import { lengthOf } from "../../../support/spans";
 import type { LocalCluster } from "../../support/cluster";
 import { controlPlanes, localCluster } from "../../support/clusters";
 import { pause, run, waitFor } from "../../support/command";
+import { killCount } from "../../support/kills";
 import { Ledger } from "../../support/ledger";
 import { addressIsTaken, holderOfAddress } from "../../support/loadBalancers";
 import { statusOf } from "../../support/status";
