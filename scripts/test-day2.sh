@@ -25,6 +25,12 @@ main() {
     esac
   done
   ((${#scenarios[@]} > 0)) || scenarios=(lifeCycle)
+  for argument in "${scenarios[@]}"; do
+    if [[ ! -f $folder/$argument.ts ]]; then
+      echo "unknown scenario $argument; to list the scenarios, run npm run test:day2 -- --all --list" >&2
+      exit 2
+    fi
+  done
   scenarios=("${scenarios[@]/#/$folder/}")
   scenarios=("${scenarios[@]/%/.ts}")
   mapfile -t versions < <(sed --quiet 's/^const \(from\|next\) = "\(.*\)";/\2/p' "${scenarios[@]}" | sort --unique)
