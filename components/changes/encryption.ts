@@ -10,7 +10,7 @@ export function keyVersionOf({ settings }: ClusterFacts): number {
 export function encryptionRules(before: ClusterFacts, after: ClusterFacts): string[] {
     const [from, to] = [keyVersionOf(before), keyVersionOf(after)];
     const reason = from === to ? undefined : whyUnreadable(before, after);
-    return reason === undefined ? [] : [`encryptionKeyVersion: ${from} cannot become ${to}, ${reason}`];
+    return reason === undefined ? [] : [`encryptionKeyVersion: ${from} cannot become ${to}, because ${reason}`];
 }
 
 function whyUnreadable(before: ClusterFacts, after: ClusterFacts): string | undefined {

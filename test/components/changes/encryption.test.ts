@@ -13,7 +13,12 @@ describe("a change of the Secrets encryption key", () => {
         ["may skip versions", { hardened: true }, { encryptionKeyVersion: 3 }, /^$/],
         ["may come with more control planes", {}, { hardened: true, controlPlaneNodes: 5 }, /^$/],
         ["is none where the user keeps their own keys", ownKeys, { ...ownKeys, hardened: true }, /^$/],
-        ["cannot go back", { encryptionKeyVersion: 2 }, { hardened: true }, /2 cannot become 1, Secrets are encrypted/],
+        [
+            "cannot go back",
+            { encryptionKeyVersion: 2 },
+            { hardened: true },
+            /2 cannot become 1, because Secrets are encrypted/,
+        ],
         [
             "cannot end with hardened",
             { hardened: true },
