@@ -122,7 +122,8 @@ async function kubelets(): Promise<string[]> {
 /** Images of the pods that come with a version of Kubernetes, each once. */
 async function images(): Promise<string[]> {
     const template = "jsonpath={range .items[*]}{.spec.containers[0].image}{'\\n'}{end}";
-    const ofKubeadm = ["--namespace", "kube-system", "--selector", "k8s-app notin (network-policies,metrics-server)"];
+    const selector = "k8s-app notin (network-policies,pulumi-kubeadm-metrics-server)";
+    const ofKubeadm = ["--namespace", "kube-system", "--selector", selector];
     const pods = lines(await cluster.kubectl(["get", "pods", ...ofKubeadm, "--output", template]));
     return [...new Set(pods)].sort();
 }
