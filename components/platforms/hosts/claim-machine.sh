@@ -100,8 +100,9 @@ release() {
 kill_interrupted_step() {
   local pid pids name
   name=$(cat /etc/kubernetes/pulumi-kubeadm/node-name 2>/dev/null || echo "$NODE")
+  # find fails if any process exits during the search.
   mapfile -t pids < <(find /proc -maxdepth 3 -path '*/fd/*' \( -lname "/run/pulumi-kubeadm-$NODE.lock" -o -lname "/run/pulumi-kubeadm-$name.lock" \) 2>/dev/null |
-    sed 's#/fd/[0-9]*$##; s#.*/##' | sort --unique)
+    sed 's#/fd/[0-9]*$##; s#.*/##' | sort --unique || true)
   for pid in "${pids[@]}"; do
     [[ $(cat "/proc/$pid/comm" 2>/dev/null) != @(apt-get|dpkg) ]] || return 0
   done
