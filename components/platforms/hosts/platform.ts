@@ -182,18 +182,20 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
         // A random id, stored on each machine, that distinguishes this cluster from others of the same name.
         const id = new random.RandomId(`${name}-id`, { byteLength: 8 }, { parent: this });
         const cluster = pulumi.interpolate`${args.clusterName} ${id.hex}`;
-        const machine = (spec: HostSpec, over: Machine | undefined): Machine =>
+        const machine = (spec: HostSpec, over: Machine | undefined, after: pulumi.Resource[] = []): Machine =>
             new HostMachine(
                 `${name}-${spec.name}`,
                 { spec, origin, loginKey, cluster, over, prefix, mayBeBooting },
-                { parent: this, dependsOn: args.data },
+                { parent: this, dependsOn: [args.data, ...after] },
             ).machine;
 
         this.admin = machine(args.admin, undefined);
         const over = args.overAdmin ? this.admin : undefined;
         const second = args.secondLoadBalancer === undefined ? [] : [machine(args.secondLoadBalancer, over)];
         this.loadBalancers = args.admin.role === "load-balancer" ? [this.admin, ...second] : [];
-        this.machines = args.nodes.map((spec) => machine(spec, over));
+        // If both are replaced, reset the admin machine first: it would otherwise lose kubectl while it drains the node.
+        const after = args.isRunning ? [this.admin.resource] : [];
+        this.machines = args.nodes.map((spec) => machine(spec, over, after));
         const shares = args.admin.adoption === "observe" ? [] : this.shareAddress(args);
         // Nodes normally wait for keepalived before they join. The exception is a running cluster with keepalived on
         // its control planes, where waiting would deadlock the replacement of a control plane.

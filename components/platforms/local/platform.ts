@@ -186,9 +186,12 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
             };
             this.movingEndpoint = new VirtualAddress(`${name}-address`, shared, { parent: this }).shares;
         }
-        const overAdmin = { way: { proxy: this.admin.connection }, dependsOn: [...dependsOn, this.admin.resource] };
+        const way = args.sshPort === undefined ? {} : { proxy: this.admin.connection };
         this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
-        this.machines = args.nodes.map((node) => machine(node, args.sshPort === undefined ? {} : overAdmin));
+        // Nodes wait for the admin machine, so that it is never replaced while it drains one of them.
+        this.machines = args.nodes.map((node) =>
+            machine(node, { way, dependsOn: [...dependsOn, this.admin.resource] }),
+        );
         this.loginKey = pulumi.secret(login.privateKeyOpenssh);
         this.knownHosts = knownHosts([...this.loadBalancers, ...this.machines]);
         this.endpoint = pulumi.output(endpointOf(args));
