@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { bastionKeyOf } from "../support/awsOutputs";
+import { hostsOf } from "../support/hosts";
 import { requireEngine } from "./support/requireEngine";
 import { StandInStack } from "./support/standInStack";
 
@@ -72,4 +74,33 @@ describe("a cluster that no update has completed, under the real engine", () => 
             [failing],
         );
     });
+});
+
+describe("replacing the admin machine and a node in one update", () => {
+    const hosts = hostsOf(["load-balancer", "control-plane-1", "worker-1"]);
+    let stack: StandInStack | undefined;
+
+    afterEach(() => {
+        stack?.remove();
+    });
+
+    for (const platform of ["local", "hosts"]) {
+        it(`drains the node only after the admin machine is back, on ${platform}`, function () {
+            requireEngine(this);
+            stack = new StandInStack();
+            const machines = platform === "hosts" ? { hosts, hostsKey: stack.encrypt(bastionKeyOf("none")) } : {};
+            const first = { platform, controlPlaneNodes: 1, workerNodes: 1, ...machines };
+            const replaced = { ...first, replace: ["load-balancer", "worker-1"] };
+            stack.up(first);
+            // On `hosts`, only the second update records the dependency, which must not spread the replacement.
+            stack.up(first);
+
+            const failed = stack.upAndFail(replaced, "make Command machines-load-balancer");
+            stack.up(replaced);
+
+            assert.deepEqual(ofWorkers(failed), []);
+            assert.ok(stack.log().includes("end Command worker-1-admit"));
+            assert.ok(![...failed, ...stack.log()].includes("end Command machines-control-plane-1"));
+        });
+    }
 });

@@ -45,6 +45,14 @@ describe("pulumi-kubeadm prepare", () => {
         assert.match(folder.calls("npx ").join(), /^mocha --no-config .* test\/e2e\/scenarios\/dayTwo\/upgrade\.ts$/);
     });
 
+    it("refuses an unknown scenario before it prepares anything", () => {
+        const run = folder.bash("scripts/test-day2.sh upgrde --offline");
+
+        assert.equal(run.status, 2);
+        assert.match(run.stderr, /^unknown scenario upgrde; .*--all --list/);
+        assert.deepEqual(folder.calls("ran offline/build-mirror.sh "), []);
+    });
+
     it("builds the stack's addons before the machines' image store, and lists their software", () => {
         folder.write("Pulumi.dev.yaml", "config: { ingress: traefik }\n");
 

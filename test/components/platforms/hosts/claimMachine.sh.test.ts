@@ -412,6 +412,15 @@ describe("claim-machine.sh, when a machine leaves,", () => {
             assert.deepEqual(await ended, [null, "SIGKILL"]);
         });
 
+        it("reports no failure if a process exits during the search", () => {
+            node.stub("find", "[[ $1 != */proc ]]");
+
+            const { status, stdout, stderr } = resetNode();
+
+            assert.equal(status, 0);
+            assert.doesNotMatch(stdout + stderr, /FAILED/);
+        });
+
         it("waits for it while it installs a package", () => {
             node.write(`/proc/${String(step.pid)}/comm`, "dpkg\n");
 
