@@ -5,16 +5,17 @@ import { isAt, killedAt, type Moment } from "./interrupted";
 
 /** A change that any engine may die in. */
 export interface KilledChange {
-    readonly before: Settings;
+    /** Settings to apply first, in addition to the cluster's initial ones. */
+    readonly before?: Settings;
     readonly change: Settings;
     /** When its engine is killed; those that weigh most come first. */
     readonly moments: readonly Moment[];
 }
 
-/** The moments to be tried: "3" are the first three, "4-10" those after them up to the tenth, which is the last. */
+/** Selects among the ten kill points: "3" means the first three, "4-10" the rest, and "0" none. */
 const wanted = process.env["E2E_KILLS"] ?? "2";
 const [, from = "1", to] = /^(?:(\d+)-)?(\d+)$/.exec(wanted) ?? [];
-if (to === undefined || Number(from) < 1 || Number(from) > Number(to)) {
+if (wanted !== "0" && (to === undefined || Number(from) < 1 || Number(from) > Number(to))) {
     throw new Error(`E2E_KILLS: ${wanted} is neither a number of kills nor a range of them, such as 4-10`);
 }
 

@@ -1,6 +1,6 @@
 import { localCluster } from "./clusters";
 
-/** A cluster of one node, shared by the scenarios that need no more. */
+/** A shared cluster of one node. Run `twoLoadBalancers` last: `reset()` cannot remove a second load balancer. */
 export const cluster = localCluster("e2e-one-node", 215, {
     controlPlaneNodes: 1,
     workerNodes: 0,

@@ -12,9 +12,6 @@ interface ChangeOfNodes extends Omit<KilledChange, "before"> {
     readonly workers: readonly string[];
 }
 
-/** What the cluster is before each change, whatever the one before it has left. */
-const unchanged = { workerNodes: 3, replace: [], withoutNodes: [] };
-
 const changes: readonly ChangeOfNodes[] = [
     {
         title: "another machine for the first control plane",
@@ -71,7 +68,7 @@ const changes: readonly ChangeOfNodes[] = [
 
 for (const { title, workers, ...change } of changes) {
     describe(`${title}, with an engine that is killed`, () => {
-        survivesKills(cluster, { before: unchanged, ...change }, async () => {
+        survivesKills(cluster, { before: { workerNodes: 3 }, ...change }, async () => {
             await controlPlanesAre(cluster, [1, 2, 3]);
             assert.deepEqual(
                 (await cluster.readyNodes()).filter((name) => name.startsWith("worker-")),

@@ -11,7 +11,7 @@ interface LossOfNode extends LossyChange {
 const losses: readonly LossOfNode[] = [
     {
         title: "the machine that comes for the first control plane",
-        before: { workerNodes: 3, replace: [] },
+        before: { workerNodes: 3 },
         change: { replace: ["control-plane-1"] },
         machine: "control-plane-1",
         moment: ["create-replacement control-plane-1-join", 4000],
@@ -20,7 +20,7 @@ const losses: readonly LossOfNode[] = [
     },
     {
         title: "a machine that comes when all control planes get another",
-        before: { workerNodes: 3, replace: [] },
+        before: { workerNodes: 3 },
         change: { replace: ["control-plane-1", "control-plane-2", "control-plane-3"] },
         machine: "control-plane-2",
         moment: ["create-replacement control-plane-2-join", 4000],
@@ -29,7 +29,7 @@ const losses: readonly LossOfNode[] = [
     },
     {
         title: "a worker that is being taken out",
-        before: { workerNodes: 3, withoutNodes: [] },
+        before: { workerNodes: 3 },
         change: { withoutNodes: ["worker-2"] },
         machine: "worker-2",
         moment: ["delete worker-2-admit", 500],

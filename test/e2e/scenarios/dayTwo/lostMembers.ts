@@ -6,7 +6,6 @@ describe("another machine for a member of external etcd, with an engine that is 
     survivesKills(
         cluster,
         {
-            before: { replace: [] },
             change: { replace: ["etcd-1"] },
             moments: [
                 ["delete-replaced etcd-1-admit", 500],
@@ -29,7 +28,6 @@ describe("another machine for a member of external etcd, which is lost for good 
     survivesLoss(
         cluster,
         {
-            before: { replace: [] },
             change: { replace: ["etcd-2"] },
             machine: "etcd-2",
             moment: ["create-replacement etcd-2-join", 1000],
