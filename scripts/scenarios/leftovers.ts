@@ -2,8 +2,8 @@ import { existsSync, readdirSync, rmSync } from "node:fs";
 import { execa } from "execa";
 import { ensureDocker } from "../../cli/setup/docker";
 
-/** Matches the Docker networks of e2e test clusters, whose stacks are named `e2e-*`. */
-const testNetwork = /^(pulumi-kubeadm-e2e-|(existing|closed|downloads)-.*e2e|own-program$)/;
+/** Matches the Docker networks of e2e test clusters, whose stacks are named `e2e` or `e2e-*`. */
+const testNetwork = /^(pulumi-kubeadm-e2e(-|$)|(existing|closed|downloads)-.*e2e|own-program$)/;
 
 /**
  * Removes the test clusters that an interrupted run left behind. Does not use Pulumi, because the clusters may be
@@ -19,7 +19,7 @@ export async function removeLeftovers(): Promise<void> {
         }
         await docker("network", "rm", network);
     }
-    for (const stack of existsSync(".state") ? readdirSync(".state").filter((name) => name.startsWith("e2e-")) : []) {
+    for (const stack of existsSync(".state") ? readdirSync(".state").filter((name) => /^e2e(-|$)/.test(name)) : []) {
         rmSync(`.state/${stack}`, { recursive: true });
         rmSync(`Pulumi.${stack}.yaml`, { force: true });
     }
