@@ -186,32 +186,47 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         assert.deepEqual(evictionsIn(await stacks.up(stack)), ["end Command worker-1-admit"]);
     });
 
-    it("ends members of external etcd before other machines come in their places, and nobody else hears of it", async () => {
-        const other = await stacks.make("etcd", "staging", program);
-        const ofOther = (key: string, value: string): Promise<void> =>
-            other.setConfig(`pulumi-kubeadm:${key}`, { value });
-        await ofOther("etcd", "external");
-        await ofOther("etcdNodes", "3");
-        await ofOther("controlPlaneNodes", "1");
-        await ofOther("workerNodes", "0");
-        await other.up();
-        await ofOther("replace", '["etcd-1","etcd-2"]');
+    describe("with external etcd", () => {
+        before(async () => {
+            stack = await stacks.make("etcd", "staging", program);
+            await set("etcd", "external");
+            await set("etcdNodes", "3");
+            await set("controlPlaneNodes", "1");
+            await set("workerNodes", "0");
+            await stack.up();
+        });
 
-        const log = await stacks.up(other);
+        it("deletes a member before it creates the replacement, and changes no other machine", async () => {
+            await set("replace", ["etcd-1", "etcd-2"]);
 
-        for (const member of ["etcd-1", "etcd-2"]) {
-            inOrder(log, [
-                `end Command ${member}-admit`,
-                `end Instance machines-${member}`,
-                `make Instance machines-${member}`,
-                `make Command ${member}-join`,
-            ]);
-        }
-        assert.deepEqual(
-            log.filter((line) => line.includes(" NetworkInterface ") || !/ (machines-)?etcd-[12]\b/.test(line)),
-            [],
-        );
-        await other.up({ expectNoChanges: true });
+            const log = await stacks.up(stack);
+
+            for (const member of ["etcd-1", "etcd-2"]) {
+                inOrder(log, [
+                    `end Command ${member}-admit`,
+                    `end Instance machines-${member}`,
+                    `make Instance machines-${member}`,
+                    `make Command ${member}-join`,
+                ]);
+            }
+            assert.deepEqual(
+                log.filter((line) => line.includes(" NetworkInterface ") || !/ (machines-)?etcd-[12]\b/.test(line)),
+                [],
+            );
+            await stack.up({ expectNoChanges: true });
+        });
+
+        it("replaces the bastion before it removes a member through it", async () => {
+            await set("replace", ["bastion", "etcd-3"]);
+
+            const log = await stacks.up(stack);
+
+            inOrder(log, ["make EipAssociation machines-bastion", "end Command etcd-3-admit"]);
+            assert.deepEqual(
+                log.filter((line) => line.startsWith("end Instance")),
+                ["end Instance machines-bastion", "end Instance machines-etcd-3"],
+            );
+        });
     });
 
     function set(key: string, value: unknown): Promise<void> {

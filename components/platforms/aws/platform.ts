@@ -127,15 +127,13 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
         const login = new tls.PrivateKey(`${name}-login`, { algorithm: "ED25519" }, parent);
         const onNetwork = [this.network, this.securityGroups];
         const common = { image, login, region, tags };
-        // If the user provides the bastion, this list holds the resource that validates it. The instances depend on
-        // that resource, so none is created if the bastion is unsuitable.
-        const claimed: pulumi.Resource[] = [];
+        let bastion: pulumi.Resource;
         if (args.bastion === undefined) {
             this.adminKey = pulumi.secret(config.awsBastionKey ?? "");
             this.admin = existingBastion(`${name}-bastion`, config, this.adminKey, parent);
-            claimed.push(this.admin.resource);
+            bastion = this.admin.resource;
         } else {
-            this.admin = new AwsBastion(
+            const created = new AwsBastion(
                 `${name}-bastion`,
                 {
                     ...common,
@@ -146,7 +144,9 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                     securityGroupId: this.securityGroups.id("bastion"),
                 },
                 { parent: this, dependsOn: onNetwork },
-            ).machine;
+            );
+            this.admin = created.machine;
+            bastion = created;
         }
         this.machines = nodes.map((spec) => {
             const kind = spec.role === "control-plane" || spec.role === "etcd" ? kindOf[spec.role] : kindOf.worker;
@@ -156,6 +156,9 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                 instanceProfile: this.iam.profile(kind),
                 proxy: this.admin.connection,
             };
+            // No instance is created until a user's own bastion has been validated. An etcd machine always waits for
+            // the bastion, because its replacement begins by removing the old member from there.
+            const after = args.bastion === undefined || kind === "etcd" ? [bastion] : [];
             return new AwsMachine(
                 `${name}-${spec.name}`,
                 {
@@ -169,7 +172,7 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                     keepsAddress: kind === "etcd",
                     surges: args.surges && kind !== "etcd",
                 },
-                { parent: this, dependsOn: [...onNetwork, ...claimed, args.data] },
+                { parent: this, dependsOn: [...onNetwork, ...after, args.data] },
             ).machine;
         });
 
