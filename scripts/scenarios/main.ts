@@ -1,6 +1,7 @@
 import { Command, Option } from "commander";
 import { execa } from "execa";
 import { didYouMean } from "../../base/names";
+import { reducedCoverage } from "./coverage";
 import { removeLeftovers } from "./leftovers";
 import { carryOver, pendingScenarios, readResults, recordFile, saveResults, stateOf } from "./record";
 import { runPending } from "./runPending";
@@ -36,7 +37,7 @@ async function main(names: readonly string[], options: Options): Promise<void> {
 }
 
 function select(names: readonly string[]): Scenario[] {
-    const all = readScenarios();
+    const all = readScenarios().map((scenario) => ({ ...scenario, ...reducedCoverage(process.env) }));
     const known = all.map(({ name }) => name);
     const find = (name: string): Scenario =>
         all[known.indexOf(name)] ?? program.error(`unknown scenario ${name}; ${didYouMean(name, known, "see --list")}`);

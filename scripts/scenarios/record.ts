@@ -12,17 +12,22 @@ export interface Result {
     readonly date: string;
     readonly tests: number;
     readonly minutes: number;
+    /** The options with which the run skipped tests, such as `E2E_KILLS=0`. */
+    readonly reducedBy?: string;
     /** Set by --unaffected if the source changed after this run: the new source hash, and why no rerun is needed. */
     readonly unaffected?: { readonly tree: string; readonly reasons: readonly string[] };
 }
 
 export type Results = Readonly<Record<string, Result>>;
-export type State = "passed" | "unaffected" | "outdated" | "failed" | "not run";
+export type State = "passed" | "unaffected" | "outdated" | "partial" | "failed" | "not run";
 
-export function stateOf({ name, tree }: Scenario, results: Results): State {
+export function stateOf({ name, tree, reducedBy }: Scenario, results: Results): State {
     const result = results[name];
     if (result === undefined || !result.passed) {
         return result === undefined ? "not run" : "failed";
+    }
+    if (result.reducedBy !== undefined && result.reducedBy !== reducedBy) {
+        return "partial";
     }
     if (result.tree === tree) {
         return "passed";

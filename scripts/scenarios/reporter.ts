@@ -1,6 +1,7 @@
 import { basename } from "node:path";
 import { execaSync } from "execa";
 import { type MochaOptions, reporters, type Runner } from "mocha";
+import { reducedCoverage } from "./coverage";
 import { recordFile, saveResults } from "./record";
 import { readScenarios } from "./scenarios";
 
@@ -38,9 +39,8 @@ export = class RecordingReporter extends reporters.Spec {
             return;
         }
         const [date, minutes] = [new Date().toISOString().slice(0, 10), Math.round((Date.now() - started) / 60_000)];
-        saveResults({
-            [name]: { passed: tests > 0 && failures === 0, tree, commit: this.commit, date, tests, minutes },
-        });
+        const result = { passed: tests > 0 && failures === 0, tree, commit: this.commit, date, tests, minutes };
+        saveResults({ [name]: { ...result, ...reducedCoverage(process.env) } });
     }
 };
 

@@ -13,6 +13,8 @@ export interface Scenario {
     readonly tree: string;
     /** Identifies the test cluster. Several scenarios can share one cluster. */
     readonly cluster: string;
+    /** The options with which this run skips tests. Never set for a release. */
+    readonly reducedBy?: string;
 }
 
 /** Lists the e2e scenarios in the current git checkout. Their source hashes include uncommitted changes. */

@@ -12,6 +12,7 @@ describe("the record of scenarios", () => {
         [{ a: passed }, "passed", "passed"],
         [{ a: { ...passed, passed: false } }, "failed", "failed"],
         [{ a: { ...passed, passed: false, tree: "old" } }, "failed", "failed"],
+        [{ a: { ...passed, reducedBy: "E2E_KILLS=0" } }, "partial", "partial"],
         [{ a: { ...passed, tree: "old" } }, "outdated", "unaffected"],
         [{ a: { ...passed, tree: "older", unaffected: { tree: "old", reasons: [] } } }, "outdated", "unaffected"],
     ];
@@ -21,6 +22,14 @@ describe("the record of scenarios", () => {
             assert.equal(stateOf(scenario("a"), carryOver([scenario("a")], results, "a typo")), after);
         });
     }
+
+    it("resumes a reduced run from full passes, and from passes with the same options", () => {
+        const reduced = { ...scenario("a"), reducedBy: "E2E_KILLS=1" };
+
+        assert.equal(stateOf(reduced, { a: passed }), "passed");
+        assert.equal(stateOf(reduced, { a: { ...passed, reducedBy: "E2E_KILLS=1" } }), "passed");
+        assert.equal(stateOf(reduced, { a: { ...passed, reducedBy: "E2E_KILLS=0" } }), "partial");
+    });
 
     for (const [file, expected] of Object.entries({
         "components/node/join.sh": true,
