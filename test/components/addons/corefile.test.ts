@@ -5,7 +5,7 @@ import { configOf, problemsOf } from "../../support/configOf";
 describe("DNS forwarding", () => {
     const forwards = (given: Record<string, unknown>) => corefile(configOf(given)).match(/(?<=forward ).*(?= \{)/g);
 
-    it("leaves CoreDNS alone without servers", () => {
+    it("does not patch CoreDNS if no servers are configured", () => {
         assert.deepEqual(corefilePatch(configOf({ dnsUpstreams: [] })), {});
     });
 

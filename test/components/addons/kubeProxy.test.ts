@@ -15,14 +15,14 @@ describe("kubeProxyPatch", () => {
         ] as const
     ).forEach(({ expected, ...config }) => {
         const what = expected.length === 0 ? "nothing" : "processor time";
-        it(`requests ${what} for mode ${config.kubeProxyMode} of ${config.kubernetesVersion}`, () => {
+        it(`requests ${what} in mode ${config.kubeProxyMode} on Kubernetes ${config.kubernetesVersion}`, () => {
             const patches = Object.values(kubeProxyPatch(config)).map((text): unknown => parse(text));
 
             assert.deepEqual(patches, expected);
         });
     });
 
-    it("is applied before any patch of the user's", () => {
+    it("is applied before the user's own patches", () => {
         const [own = ""] = Object.keys(kubeProxyPatch({ kubernetesVersion: "1.37.1", kubeProxyMode: "auto" }));
 
         const names = ["kubeproxydaemonset.yaml", "kubeproxydaemonset+merge.yaml", "kubeproxydaemonset0.yaml", own];

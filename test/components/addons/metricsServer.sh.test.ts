@@ -19,7 +19,7 @@ describe("metrics-server.sh", () => {
         node = fakeNode();
     });
 
-    it("starts the pods first, and leads the API to them when one has metrics", () => {
+    it("starts the pods first, and registers the APIService once a pod is ready", () => {
         assert.equal(inCluster("start").stdout, "metrics-server: starting metrics-server\n");
         assert.deepEqual(changes(), ["apply kind: Deployment"]);
 
@@ -30,13 +30,13 @@ describe("metrics-server.sh", () => {
         assert.deepEqual(changes(), ["apply kind: APIService"]);
     });
 
-    it("does the same where its own pods serve the API already", () => {
+    it("reapplies the APIService if it already points at its own Service", () => {
         inCluster("serve", { server: "kube-system/ours", pods: [ready] });
 
         assert.deepEqual(changes(), ["apply kind: APIService"]);
     });
 
-    it("leaves the API to somebody else, says so once, and keeps nothing of its own", () => {
+    it("deletes its Deployment if another Service serves the metrics API, and reports that once", () => {
         const runs = (["start", "serve"] as const).map((action) =>
             inCluster(action, { server: "kube-system/metrics-server", pods: [ready] }),
         );
@@ -51,7 +51,7 @@ describe("metrics-server.sh", () => {
         assert.deepEqual(changes(), ["delete kind: Deployment", "delete kind: Deployment"]);
     });
 
-    it("removes the API and then what serves it, but no API of somebody else", () => {
+    it("deletes its APIService before its Deployment, and keeps an APIService that it does not own", () => {
         inCluster("remove", { server: "kube-system/ours" });
         assert.deepEqual(changes(), ["delete kind: APIService", "delete kind: Deployment"]);
 
@@ -60,7 +60,7 @@ describe("metrics-server.sh", () => {
         assert.deepEqual(changes(), ["delete kind: Deployment"]);
     });
 
-    it("fails with what its pods say, and registers no API that would not answer", () => {
+    it("fails with the pod status, and registers no APIService, if no pod becomes ready", () => {
         const run = inCluster("serve", { pods: ["False ours-1 on worker-1: ErrImagePull not found"] });
 
         assert.equal(run.status, 97);
@@ -72,7 +72,7 @@ describe("metrics-server.sh", () => {
         assert.deepEqual(changes(), []);
     });
 
-    it("waits for no pod where the user's network plugin is still to come", () => {
+    it("does not wait for pods when the user has yet to install a network plugin", () => {
         assert.equal(inCluster("serve", { nodes: "False False", pods: ["False ours-1 on : "] }).status, 0);
         assert.deepEqual(changes(), ["apply kind: APIService"]);
     });

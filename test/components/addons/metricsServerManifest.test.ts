@@ -43,7 +43,7 @@ describe("metricsServerManifest", () => {
         );
     });
 
-    it("reads what it needs, and changes nothing in the cluster", () => {
+    it("has read-only RBAC rules", () => {
         const verbs = resourcesOf().flatMap(({ rules = [] }) => rules.flatMap((rule) => rule.verbs));
 
         assert.deepEqual([...new Set(verbs)].sort(), ["get", "list", "watch"]);

@@ -55,7 +55,7 @@ describe("networkPoliciesManifest", () => {
         assert.deepEqual(daemonSet.spec.selector.matchLabels, daemonSet.spec.template.metadata.labels);
     });
 
-    it("may change the network of its node, and nothing else", () => {
+    it("runs unprivileged, with NET_ADMIN as its only capability", () => {
         for (const { securityContext } of pod.containers) {
             const { capabilities, privileged = false } = securityContext as {
                 capabilities: unknown;
@@ -71,7 +71,7 @@ describe("networkPoliciesManifest", () => {
     });
 });
 
-describe("the addon network-policies", () => {
+describe("the network-policies addon", () => {
     it("starts on the nodes of a new cluster as they join", async () => {
         const before = await stepsBefore(await mockCluster({}), "network-policies-apply");
 

@@ -3,7 +3,7 @@ import { fakeNode } from "../../support/fakeNode";
 import { programScript } from "../../support/programScripts";
 
 describe("remove-addon.sh", () => {
-    it("deletes what the manifest has, also what is gone already", () => {
+    it("deletes the manifest's objects, ignoring those that are already deleted", () => {
         const node = fakeNode();
         node.stub("kubectl", { delete: "cat" });
 

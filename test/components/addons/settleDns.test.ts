@@ -12,7 +12,7 @@ describe("settle-dns.sh", () => {
         node = fakeNode();
     });
 
-    describe("on each node", () => {
+    describe("per-node DNS", () => {
         const made = "kubectl --kubeconfig FILE --request-timeout 30s apply --server-side";
         const removed =
             "kubectl --kubeconfig FILE --request-timeout 30s --namespace kube-system delete daemonset node-dns";
@@ -65,7 +65,7 @@ describe("settle-dns.sh", () => {
             { title: "there is no Deployment", deployment: "" },
             { title: "the Deployment has no pods", deployment: '0 {"spec": {}}' },
         ].forEach(({ title, ...cluster }) => {
-            it(`goes where ${title}`, () => {
+            it(`deletes the DaemonSet if ${title}`, () => {
                 const run = settleDns(cluster);
 
                 assert.equal(run.status, 0, run.stderr);
@@ -76,7 +76,7 @@ describe("settle-dns.sh", () => {
         });
 
         ["1 ", "25% ", " 50%"].forEach((numbers) => {
-            it(`is not where a budget of "${numbers}" would then allow no eviction`, () => {
+            it(`deletes the DaemonSet if a PodDisruptionBudget of "${numbers}" would allow no eviction with it`, () => {
                 const selector = '{"matchLabels":{"k8s-app":"kube-dns"}}';
                 const run = settleDns({ budgets: ["other {} 1 ", `own ${selector}  1`, `dns ${selector} ${numbers}`] });
 
@@ -90,7 +90,7 @@ describe("settle-dns.sh", () => {
             });
         });
 
-        it("is created despite a budget with an absolute minAvailable, or one that selects other pods", () => {
+        it("creates the DaemonSet if budgets have an absolute minAvailable or select other pods", () => {
             settleDns({ budgets: ['own {"matchLabels":{"k8s-app":"kube-dns"}}  1', 'x {"matchLabels":{"a":"b"}} 1 '] });
 
             assert.equal(node.calls(made).length, 1);

@@ -77,7 +77,7 @@ describe("adoptionProblems", () => {
 });
 
 describe("adoptionEffects", () => {
-    it("name the drains, the outage and the claims of the conversion", () => {
+    it("list the conversion's drains, API outage and machine claims", () => {
         const conversions = { "control-plane-1": "restart", "worker-1": "drain" } as const;
 
         const effects = adoptionEffects({ ...observed, conversions }, managed);

@@ -296,7 +296,7 @@ describe("the effect of a change is", () => {
         });
     }
 
-    it("nothing for a key that is newer than the cluster", () => {
+    it("nothing for a config key that was introduced after the cluster's last update", () => {
         const { kubeProxy, ...settings } = clusterOf({}).settings;
 
         const before = parseFacts({ ...clusterOf({}), settings });
@@ -314,7 +314,7 @@ describe("the effect of a change is", () => {
         ]);
     });
 
-    it("a renewal of the serving certificates that it issued to workers", () => {
+    it("a renewal of the workers' serving certificates, except user-supplied ones", () => {
         const own = { tlsCertFile: "/etc/own.crt", tlsPrivateKeyFile: "/etc/own.key" };
         const cluster = clusterOf({ workerPools: { gpu: { count: 1, kubelet: own } } });
         const issued = (workerCertificatesIssued: string) => ({ ...cluster, workerCertificatesIssued });

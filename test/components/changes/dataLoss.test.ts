@@ -91,7 +91,7 @@ describe("the review", () => {
         [3, {}, /may pause/],
         [1, single, /is unavailable during this step/],
     ] as const) {
-        it(`says what clients notice when 1 of ${count} control planes renews its certificates`, async () => {
+        it(`reports the impact on clients when 1 of ${count} control planes renews its certificates`, async () => {
             const diagnostics = await programLog(
                 "review",
                 announce(from, { renewals: { "control-plane-1": "2030-01-01" } }),

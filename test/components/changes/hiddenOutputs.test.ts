@@ -4,7 +4,7 @@ import program from "../../../index";
 import { clusterOutputs } from "../../support/clusterOutputs";
 import { mockPulumi, valueOf } from "../../support/mockPulumi";
 
-describe("the key adminOutputs", () => {
+describe("the adminOutputs setting", () => {
     const { stackTraceLimit } = Error;
 
     afterEach(() => {

@@ -21,7 +21,7 @@ describe("planKeys", () => {
         assert.deepEqual(planKeys(unset, saved), { sources: saved.sources, record: undefined });
     });
 
-    it("gives a new generation the last algorithm, but not the last keys", () => {
+    it("reuses the previous algorithm for a new generation, but not the previous keys", () => {
         const { sources, record } = planKeys({ ...unset, rotation }, saved);
 
         assert.deepEqual(

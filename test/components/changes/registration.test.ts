@@ -13,7 +13,7 @@ describe("changed kubelet flags", () => {
         ]);
     });
 
-    it("come with a notice if they apply only at registration", () => {
+    it("produce a notice if they apply only at node registration", () => {
         const after = factsOf({ nodes: { "worker-2": { kubeletExtraArgs: { "node-labels": "a=b" } } } });
 
         assert.equal(
@@ -36,11 +36,11 @@ describe("changed kubelet flags", () => {
 describe("the cloud provider", () => {
     const flag = { kubeletExtraArgs: { "cloud-provider": "external" } };
 
-    it("is the same as a key and as a flag", () => {
+    it("is the same whether set by cloudProvider or by the kubelet flag", () => {
         assert.deepEqual(factsOf({ cloudProvider: "external" }), factsOf(flag));
     });
 
-    it("changes only with the machine", () => {
+    it("can change only when the machine is replaced", () => {
         const given = { nodes: { "worker-1": flag } };
 
         assert.match(
@@ -55,7 +55,7 @@ describe("the cloud provider", () => {
 describe("a node name", () => {
     const named = (name: string, machine = "worker-2") => ({ nodes: { [machine]: { name } } });
 
-    it("changes only with the machine", () => {
+    it("can change only when the machine is replaced", () => {
         assert.match(validateUpdate(factsOf(named("a")), factsOf({})).join(), /a cannot become worker-2/);
         assert.deepEqual(validateUpdate(factsOf(named("a")), factsOf(named("b"), { "worker-2": 1 })), []);
     });

@@ -75,7 +75,7 @@ describe("compareHost", () => {
         ["another address", {}, { address: "10.0.0.10" }, "other"],
         ["another host key", {}, { hostKey: "ssh-ed25519 B" }, "new-key"],
     ] as const) {
-        it(`takes ${title} for ${expected}`, () => {
+        it(`classifies a host with ${title} as "${expected}"`, () => {
             const before = { machines: { node: "10.0.0.1 ssh-ed25519 A" }, identities };
 
             assert.equal(compareHost(before, "node", { ...host, ...edit }), expected);

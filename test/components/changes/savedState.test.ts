@@ -21,7 +21,7 @@ describe("the keys in the Pulumi state", () => {
         ["2 sign", "2 finish", given.ca.certPem],
         ["2 finish", "3 trust", given.ca.certPem + caCertificate],
     ] as const) {
-        it(`are read back as ${to} has saved them`, async () => {
+        it(`are read back as saved in phase ${to}`, async () => {
             const record = recordOf(from, to);
             const { pki, state } = await mockPki({ plan: { sources, record } });
 
@@ -36,7 +36,7 @@ describe("the keys in the Pulumi state", () => {
         });
     }
 
-    it("include a generation whose update was interrupted before its record, but none of another cluster", async () => {
+    it("include a generation whose update stopped before saving the rotation record, but no other cluster's keys", async () => {
         const { state } = await mockPki({ plan: { sources, record: recordOf("1 finish", "2 trust") } });
         const partial = Object.fromEntries(Object.entries(state).filter(([urn]) => !/(rotation|seed-v2)$/.test(urn)));
 

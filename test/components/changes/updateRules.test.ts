@@ -154,7 +154,7 @@ describe("a change is allowed when", () => {
         assert.deepEqual(validateUpdate(undefined, before), []);
     });
 
-    it("the facts come back from the stack's outputs", () => {
+    it("the facts are read back from the stack's outputs", () => {
         assert.deepEqual(validateUpdate(JSON.parse(JSON.stringify(before)), before), []);
     });
 });
@@ -282,7 +282,7 @@ describe("a change is refused when", () => {
         });
     }
 
-    it("it moves to another platform, with that reason alone", () => {
+    it("it moves to another platform, and no other reason is reported", () => {
         assert.deepEqual(
             validateUpdate(before, onAws).map((text) => text.split(",")[0]),
             ["platform: local cannot become aws"],
@@ -351,7 +351,7 @@ describe("a change is refused when", () => {
         ]);
     });
 
-    it("several reasons apply, and names them all", () => {
+    it("several reasons apply, and all are reported", () => {
         assert.equal(
             validateUpdate(before, { ...before, cni: "none", dnsDomain: "x", kubernetesVersion: "1.36.3" }).length,
             3,
@@ -395,7 +395,7 @@ describe("the facts read from a stack", () => {
         });
     });
 
-    it("get defaults for keys that are newer than the cluster", () => {
+    it("get defaults for config keys that were introduced after the cluster's last update", () => {
         const { kubelet, ...others } = clusterOf({ kubelet: '{"maxPods":50}' }).settings;
         const { extraVolumes, extraEnvs, kubeProxy, containerd, haproxy, ...first } = others;
         const later = { extraVolumes, extraEnvs, kubeProxy, containerd, haproxy };
@@ -425,7 +425,7 @@ describe("a virtual address for an existing cluster", () => {
     const single = { "load-balancer": machines["load-balancer"], "control-plane-1": machines["control-plane-1"] };
     const moved = { ...machines, "load-balancer": { ...machines["load-balancer"], address: "10.0.0.6" } };
 
-    it("is refused if it changes the endpoint, with the alternatives", () => {
+    it("is refused if it changes the endpoint, and the error lists the alternatives", () => {
         assert.deepEqual(validateUpdate(onHosts(single), onHosts(machines, { virtualAddress: "10.0.0.100" })), [
             "controlPlaneEndpoint: 10.0.0.1:6443 cannot become 10.0.0.100:6443, because this key sets a value that is written into every node and kubeconfig; " +
                 "if the endpoint is an IP address, use it as virtualAddress and assign a new address to the machine that has it now; " +

@@ -86,7 +86,7 @@ describe("verifyAdoption", () => {
         await assert.rejects(verify({ "ca.crt": other, end: "of report" }, true), /worker-1: .*match pki.ca/);
     });
 
-    it("refuses a truncated report, of which a preview only warns", async () => {
+    it("refuses a truncated report, but only warns in a preview", async () => {
         const log = await programLog("preview", async () => {
             await verify({}, true);
         });

@@ -20,7 +20,7 @@ async function localAccess(given: Record<string, unknown>, isWhole: boolean, las
     return { platform, access };
 }
 
-describe("the output access", () => {
+describe("the `access` output", () => {
     const { facts, access: last } = outputsWithAccess();
 
     for (const given of [{}, { localSshPort: 2222 }]) {

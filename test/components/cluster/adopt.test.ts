@@ -11,7 +11,7 @@ import { firstUpdate, newData } from "../../support/firstUpdate";
 import { mockPulumi } from "../../support/mockPulumi";
 
 describe("an adopted cluster", () => {
-    it("has no claim and no node step but a snapshot while it is observed", async () => {
+    it("claims no machine, and runs no node step except a snapshot, while it is observed", async () => {
         const { engine, state } = await adopt("observe", {});
 
         const steps = (await engine.resources()).filter(({ type }) => type.startsWith("command:"));

@@ -33,7 +33,7 @@ const documents = [
 const steps = ["admit", "drain", "join", "membership", "prepare", "settle"];
 
 describe("Cluster", () => {
-    it("of one node is made of these resources", async () => {
+    it("registers the expected resources for one node", async () => {
         const engine = await makeCluster({ controlPlaneNodes: 1, workerNodes: 0 });
 
         assert.deepEqual(await treeOf(engine), {
@@ -85,7 +85,7 @@ describe("Cluster", () => {
         });
     });
 
-    it("of five nodes repeats the resources of each node and machine, and has the rest once", async () => {
+    it("registers per-node resources for each of five nodes, and shared resources once", async () => {
         const tree = await treeOf((await defaultCluster()).engine);
 
         assert.deepEqual(tree.dev, [
@@ -273,7 +273,7 @@ describe("the steps of a Cluster", () => {
         );
     });
 
-    it("are replaced with their machine, as is its token", async () => {
+    it("are replaced with their machine, as is the node's bootstrap token", async () => {
         const { inputs } = await engine.resource("control-plane-1-token");
         const triggers = await Promise.all(steps.map(async (step) => (await controlPlaneStep(step)).inputs.triggers));
 
@@ -287,7 +287,7 @@ describe("the steps of a Cluster", () => {
         );
     });
 
-    it("of a worker are replaced with its machine and by nothing else", async () => {
+    it("are replaced on a worker only when its machine is replaced", async () => {
         const commands = await Promise.all(workerCommands.map((step) => engine.resource(`worker-1-${step}`)));
 
         assert.deepEqual(
@@ -334,7 +334,7 @@ describe("the steps of a Cluster", () => {
         assert.equal(init.inputs.update, "cat >/dev/null");
     });
 
-    it("that only apply changes do nothing when they are created", async () => {
+    it("do nothing on creation if they only apply to changes", async () => {
         const remote = (await engine.resources()).filter(({ type }) => type === "command:remote:Command");
         const idle = remote.filter(({ inputs }) => inputs.create === "cat >/dev/null").map(({ name }) => name);
 
@@ -414,7 +414,7 @@ describe("the steps of an existing Cluster", () => {
         );
     });
 
-    it("of workers contain no code for etcd or static pods, so that changing that code does not affect them", async () => {
+    it("contain no etcd or static pod code on workers, so that changing that code does not affect workers", async () => {
         const engine = await mockPulumi({ outputs: clusterOutputs });
         newCluster({});
 
@@ -447,7 +447,7 @@ describe("the steps of an existing Cluster", () => {
         assert.deepEqual(recorded.slice(3), ["control-plane-3-membership"]);
     });
 
-    it("run in turn if no update has completed and kubeadm init ran with a different configuration", async () => {
+    it("run one node at a time if no update has completed and kubeadm init ran with a different configuration", async () => {
         const outputs: typeof clusterOutputs = (resource) =>
             resource.name === "dev-init" ? { stdin: "another description" } : clusterOutputs(resource);
 
@@ -520,7 +520,7 @@ describe("the steps of a Cluster that is restored", () => {
         assert.deepEqual(triggers, [[origin], [origin]]);
     });
 
-    it("recreate the removal marker after all machines, and later independently of them", async () => {
+    it("recreate the removal marker after all machines, and drop that dependency in later updates", async () => {
         const machinesBefore = async (last: Partial<ClusterArgs>): Promise<string[]> => {
             const { options } = await (await restoredCluster(last)).resource("dev-evictions");
             return options.dependsOn.map(nameOf).filter(isMachine).sort();
@@ -665,7 +665,7 @@ describe("the description of a node", () => {
         assert.match(await sent({ controlPlaneNodes: 1, workerNodes: 0 }), /^NODE_DNS=''$/m);
     });
 
-    it("gives files for flags only to control planes, and shows only that they changed", async () => {
+    it("sends controlPlaneFiles only to control planes, and does not show their content", async () => {
         const flag = { "encryption-provider-config": "/etc/kubernetes/files/encryption.yaml" };
         const engine = await makeCluster({
             controlPlaneFiles: { "encryption.yaml": "s3cret" },
@@ -683,7 +683,7 @@ describe("the description of a node", () => {
         assert.doesNotMatch(JSON.stringify(inputs), /s3cret/);
     });
 
-    it("of a worker shows only the settings that apply to workers", async () => {
+    it("shows only worker settings for a worker", async () => {
         const engine = await makeCluster({
             nodes: { "worker-2": { labels: { disk: "ssd" }, taints: ["a:NoExecute"] } },
         });
@@ -702,7 +702,7 @@ describe("the outputs of a Cluster", () => {
         ({ cluster } = await defaultCluster());
     });
 
-    it("have a kubeconfig for this computer, as a secret", async () => {
+    it("include a kubeconfig for the user's computer, as a secret", async () => {
         const kubeconfig = parse(await valueOf(cluster.kubeconfig)) as {
             clusters: { cluster: Record<string, string> }[];
             users: { user: Record<string, string> }[];
@@ -719,14 +719,14 @@ describe("the outputs of a Cluster", () => {
         });
     });
 
-    it("have the nodes' endpoint and the CA, not as secrets", async () => {
+    it("include the control plane endpoint and the CA, not as secrets", async () => {
         assert.equal(await valueOf(cluster.controlPlaneEndpoint), "172.30.0.5:6443");
         assert.equal(await valueOf(cluster.caCertificate), caCertificate);
         assert.equal(await valueOf(cluster.caCertHash), caCertificateHash);
         assert.equal(await pulumi.isSecret(cluster.caCertHash), false);
     });
 
-    it("have every node", async () => {
+    it("include every node", async () => {
         assert.deepEqual((await valueOf(cluster.nodes)).at(-1), {
             name: "worker-2",
             role: "worker",
@@ -739,7 +739,7 @@ describe("the outputs of a Cluster", () => {
         );
     });
 
-    it("have the certificate expiry date of each control plane, not as a secret", async () => {
+    it("include the certificate expiry date of each control plane, not as a secret", async () => {
         const ends: Record<string, string> = {
             "control-plane-1-settle": "control-plane-1: renewing its certificates\ncertificates end 2027-11-21\n",
             "control-plane-2-settle": "certificates end 2027-11-22\n",
@@ -762,7 +762,7 @@ describe("the outputs of a Cluster", () => {
         assert.equal(await pulumi.isSecret(certificatesEnd), false);
     });
 
-    it("have the SSH command for every machine, not as a secret", async () => {
+    it("include the SSH command for every machine, not as a secret", async () => {
         const commands = await valueOf(cluster.sshCommands);
 
         assert.deepEqual(Object.keys(commands), ["load-balancer", ...nodes]);

@@ -21,7 +21,7 @@ const instance = "aws:ec2/instance:Instance";
 /** Flags for the ssh process that connects to the bastion, which inherits none from the outer ssh. */
 const ofItsOwn = "-F none -o BatchMode=yes -o IdentitiesOnly=yes -o StrictHostKeyChecking=yes";
 
-describe("a Cluster on a platform with a load balancer of its own", () => {
+describe("a Cluster on a platform that provides the load balancer", () => {
     let engine: MockPulumi;
     let cluster: Cluster;
 
@@ -58,7 +58,7 @@ describe("a Cluster on a platform with a load balancer of its own", () => {
         assert.equal(join.proxy.hostKey, "public openssh machines-bastion-host-key");
     });
 
-    it("gives API servers the host names of the user's endpoint, and time to be deregistered", async () => {
+    it("adds the user's endpoints to certSANs, and delays API server shutdown for deregistration", async () => {
         const document = await sharedDocument(engine, "cluster-configuration");
         const { apiServer } = parse(document) as {
             apiServer: { certSANs: string[]; extraArgs: { name: string; value: string }[] };
@@ -267,7 +267,7 @@ describe("snapshots of a Cluster on AWS in S3", () => {
         ["stacked", "control-plane"],
         ["external", "etcd"],
     ] as const) {
-        it(`can only be added, by the role ${role}, in the cluster's region`, async () => {
+        it(`can be uploaded but not overwritten by the ${role} role, in the cluster's region`, async () => {
             const { engine } = await make({ etcd, etcdSnapshots: { to: "s3://backups/prod" } });
 
             const { inputs } = await engine.resource("machines-snapshots");
@@ -289,7 +289,7 @@ describe("snapshots of a Cluster on AWS in S3", () => {
         });
     }
 
-    it("grant no IAM role any permission when a login is configured", async () => {
+    it("need no IAM policy when S3 credentials are configured", async () => {
         const { engine } = await make(toS3);
 
         assert.equal(namesOf(await engine.resources()).includes("machines-snapshots"), false);

@@ -14,7 +14,7 @@ describe("isBuiltIn", () => {
         ["helm", { [helm]: "shop" }, false],
     ];
     for (const [manager, annotations, expected] of cases) {
-        it(`is ${expected} for a workload of ${manager} with ${JSON.stringify(annotations)}`, () => {
+        it(`is ${expected} for a workload managed by ${manager} with ${JSON.stringify(annotations)}`, () => {
             const metadata = { name: "app", annotations, managedFields: [{ manager }] };
 
             assert.equal(

@@ -3,7 +3,7 @@ import { fakeNode } from "../../support/fakeNode";
 import { programScript } from "../../support/programScripts";
 
 describe("declare.sh", () => {
-    it("records the sizes of all pools, and who is in them, in one object", () => {
+    it("records the sizes and members of all pools in one ConfigMap", () => {
         const node = fakeNode();
 
         const run = node.run(programScript("declare"), {

@@ -28,7 +28,7 @@ describe("the steps that encrypt Secrets", () => {
         ["control-plane-1-encrypt", "-membership", ofEach("membership")],
         ["dev-secrets", "-encrypt", ofEach("encrypt")],
     ] as const) {
-        it(`have ${step} wait for ${expected.join(", ")}`, async () => {
+        it(`make ${step} wait for ${expected.join(", ")}`, async () => {
             const { dependsOn } = (await engine.resource(step)).options;
 
             assert.deepEqual(
@@ -41,7 +41,7 @@ describe("the steps that encrypt Secrets", () => {
         });
     }
 
-    it("keep the key of a running API server, and start a new one with the key that all have", async () => {
+    it("keep a running API server's key, and start a new API server with the key that all control planes have", async () => {
         const steps = await Promise.all(
             ["control-plane-1-keys", "control-plane-2-keys", "control-plane-2-encrypt"].map((name) =>
                 engine.resource(name),

@@ -86,7 +86,7 @@ describe("gate.sh", () => {
         assert.deepEqual([run.status, run.stdout, run.stderr], [0, "", ""]);
     });
 
-    it("checks while a node has a different version", () => {
+    it("runs the checks if any node has a different version", () => {
         const run = gateOf({ kubelets: "v1.37.1\\nv1.36.4\\n", nodes: "worker-1 NotReady <none> 5d v1.37.1" });
 
         assert.match(run.stderr, /seen: {4}not all nodes are Ready: worker-1 NotReady\n/);
@@ -117,7 +117,7 @@ describe("gate.sh", () => {
     ];
 
     begun.forEach(({ title, cluster, seen }) => {
-        it(`does not take an upgrade back that has begun: ${title}`, () => {
+        it(`refuses to roll back a started upgrade: ${title}`, () => {
             const run = gateOf({ kubelets: "v1.37.1\\n", ...cluster });
 
             const newer = /runs (\S+),/.exec(seen)?.[1] ?? "";
@@ -134,7 +134,7 @@ describe("gate.sh", () => {
         ["1.38.0", "1.38.0-rc.0", 97],
         ["1.38.0-rc.0", "1.37.1", 97],
     ] as const) {
-        it(`${status === 0 ? "accepts" : "refuses"} ${wanted} on a cluster of ${running}`, () => {
+        it(`${status === 0 ? "accepts" : "refuses"} ${wanted} on a cluster that runs ${running}`, () => {
             const cluster = {
                 kubelets: `v${running}\\n`,
                 nodeKubelets: [`control-plane-1 v${running}`],
@@ -148,7 +148,7 @@ describe("gate.sh", () => {
         });
     }
 
-    it("skips API servers that do not answer", () => {
+    it("ignores API servers that are not Ready", () => {
         const silent = "False the API server of control-plane-1 registry.k8s.io/kube-apiserver:v1.38.2";
 
         assert.equal(gateOf({ apiServers: [silent] }).status, 0);
@@ -163,7 +163,7 @@ describe("gate.sh", () => {
         assert.equal(run.status, 0, run.stderr);
     });
 
-    it("reports it when the running versions cannot be read", () => {
+    it("reports the error if the running versions cannot be read", () => {
         const run = gateOf({ kubeletsSay: "echo on fire >&2; exit 1" });
 
         assert.match(run.stderr, /seen: {4}could not read the running versions: on fire\n/);

@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { logJoinProgress } from "../../../components/cluster/joinProgress";
 
-describe("the progress of joins", () => {
+describe("the join progress log", () => {
     for (const [nodes, dead, count, last] of [
         [9, 0, 0, undefined],
         [10, 0, 10, "10 of 10 joined"],
         [297, 0, 20, "297 of 297 joined"],
         [300, 7, 20, "299 of 300 joined; not joined: worker-7"],
     ] as const) {
-        it(`of ${nodes} nodes ends with ${last ?? "nothing"}`, async () => {
+        it(`for ${nodes} nodes ends with ${last ?? "nothing"}`, async () => {
             const numbers = Array.from({ length: nodes }, (_, index) => index + 1);
             const joins = new Map(numbers.map((number) => [`worker-${number}`, Promise.resolve(number !== dead)]));
             const told: string[] = [];

@@ -3,7 +3,7 @@ import { clusterOutputs } from "../../support/clusterOutputs";
 import { mockCluster } from "../../support/mockCluster";
 
 describe("named kubeconfigs", () => {
-    it("add no resource to a stack without the key", async () => {
+    it("add no resource if `kubeconfigs` is not set", async () => {
         const resources = await (await mockCluster({})).resources();
 
         assert.ok(!resources.some(({ urn }) => urn.includes("Kubeconfig")));

@@ -25,7 +25,7 @@ describe("optional addons", () => {
         });
     }
 
-    it("get ports 80 and 443 of HAProxy, with a limit and the PROXY protocol", async () => {
+    it("expose ingress on HAProxy ports 80 and 443, with a connection limit and the PROXY protocol", async () => {
         const { script = "" } =
             (await allSteps(engine)).find((step) => step.script.includes("listen ingress-http")) ?? {};
 

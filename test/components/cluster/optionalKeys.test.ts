@@ -37,7 +37,7 @@ describe("the taint of uninitialized nodes", () => {
 });
 
 describe("a cluster with imageRepository", () => {
-    it("gives it to kubeadm and containerd, and does not import those images", async () => {
+    it("passes the repository to kubeadm and containerd, and does not import its images", async () => {
         const text = await scriptOf(await mockCluster({ imageRepository: "a.test/k8s" }), "control-plane-1-settle");
 
         assert.match(text, /^imageRepository: "?a\.test\/k8s"?$/m);
@@ -68,7 +68,7 @@ describe("a cluster with etcdCertSANs", () => {
         assert.match(text, /^ETCD_CERT_SANS=\('etcd.test' '10.0.0.9'\)$/m);
     });
 
-    it("signs them itself for external etcd", async () => {
+    it("adds them to the server certificate that it issues for external etcd", async () => {
         const engine = await mockCluster({ etcdCertSANs, etcd: "external", etcdNodes: 1 });
         const { inputs } = await engine.resource("etcd-1-server-request");
 
@@ -82,8 +82,8 @@ describe("a cluster with etcdCertSANs", () => {
     });
 });
 
-describe("a node with a name of the user", () => {
-    it("joins, is certified and is removed under that name", async () => {
+describe("a node with a custom name", () => {
+    it("uses that name for its join, its certificate and its removal", async () => {
         const engine = await mockCluster({
             nodes: { "worker-1": { name: "DB1" }, "control-plane-1": { name: "CP1" } },
         });
@@ -97,7 +97,7 @@ describe("a node with a name of the user", () => {
         assert.deepEqual((await engine.resource("control-plane-1-kubelet-request")).inputs.dnsNames, ["cp1"]);
     });
 
-    it("has that name in HAProxy, where status looks for it", async () => {
+    it("has that name in HAProxy, where `status` looks for it", async () => {
         const engine = await mockCluster({ nodes: { "control-plane-1": { name: "alpha.test" } } });
 
         assert.match(await scriptOf(engine, "dev-load-balancer-haproxy"), /^ +server alpha\.test [\d.]+:6443$/m);

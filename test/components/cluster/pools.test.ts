@@ -63,7 +63,7 @@ describe("a pool of workers", () => {
         );
     });
 
-    it("lets swap stay on where its kubelet tolerates it", async () => {
+    it("keeps swap enabled if its kubelet tolerates swap", async () => {
         const { engine } = await makeCluster({
             workerPools: { swap: { count: 1, kubelet: { failSwapOn: true } }, gpu },
         });
@@ -99,7 +99,7 @@ describe("a pool of workers", () => {
     });
 });
 
-describe("a cluster that exists", () => {
+describe("an existing cluster", () => {
     const known = ["control-plane-1", "control-plane-2", "control-plane-3", "worker-1", "worker-2"];
 
     it("waits for no machine before admitting other nodes, since a machine may be waiting for them", async () => {

@@ -3,7 +3,7 @@ import { clusterDataMarker } from "../../../components/cluster/restore";
 import { mockPulumi } from "../../support/mockPulumi";
 
 describe("the marker for a cluster's data", () => {
-    it("is replaced by each update that restores", async () => {
+    it("is replaced by each update that restores a snapshot", async () => {
         const engine = await mockPulumi();
         clusterDataMarker("dev-data", true);
 

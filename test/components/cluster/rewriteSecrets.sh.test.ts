@@ -18,11 +18,11 @@ describe("rewrite-secrets.sh", () => {
         });
     }
 
-    it("goes on when a Secret is gone", () => {
+    it("continues if a Secret was deleted in the meantime", () => {
         assert.equal(run(2, `${gone}; exit 1`).status, 0);
     });
 
-    it("fails with the words of a webhook", () => {
+    it("fails with an admission webhook's error message", () => {
         const { stderr } = run(2, `${gone}; echo 'admission webhook denied' >&2; exit 1`);
 
         assert.match(stderr, /seen: +some Secrets could not be re-encrypted: admission webhook denied$/m);

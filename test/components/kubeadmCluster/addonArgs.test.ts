@@ -21,7 +21,7 @@ describe("knownAddonArgs", () => {
         );
     });
 
-    it("refuses an unknown name", () => {
+    it("refuses a name that is unknown in a preview", () => {
         assert.throws(() => knownAddonArgs("dev", { charts: [{ name: pending }] }), /charts\.0\.name: must be known/);
     });
 });

@@ -11,8 +11,8 @@ import { toS3 } from "../../support/s3";
 const hostsKey = bastionKeyOf("none");
 const front = ["load-balancer", "control-plane-1"];
 
-describe("the configuration that arguments of KubeadmCluster stand for", () => {
-    it("keeps node names while a preview does not know all of `nodes`", () => {
+describe("the configuration derived from KubeadmCluster arguments", () => {
+    it("keeps node names while `nodes` has unknown values in a preview", () => {
         const unknown = pulumi.runtime.deserializeProperty(pulumi.runtime.unknownValue, true) as unknown;
         const named = { "worker-1": { name: "a" } };
         const read = (nodes: unknown) =>
@@ -31,7 +31,7 @@ describe("the configuration that arguments of KubeadmCluster stand for", () => {
         assert.deepEqual(read(unknown), named);
     });
 
-    it("takes a login of S3 that only the update knows", () => {
+    it("accepts S3 credentials that are unknown in a preview", () => {
         const etcdSnapshotsLogin = {
             accessKeyId: "writer",
             secretAccessKey: pulumi.runtime.deserializeProperty(pulumi.runtime.unknownValue, true) as unknown,
@@ -63,7 +63,7 @@ describe("the configuration that arguments of KubeadmCluster stand for", () => {
             [],
         ],
     ] as const) {
-        it(`has the nodes that the names of machines say: ${title}`, () => {
+        it(`derives the nodes from the machine names: ${title}`, () => {
             const config = configOf("prod", { hosts: hostsOf(machines), hostsKey, ...more });
 
             assert.deepEqual(nodeNames(config), { controlPlanes: [...controlPlanes], workers: [...workers] });
@@ -71,7 +71,7 @@ describe("the configuration that arguments of KubeadmCluster stand for", () => {
         });
     }
 
-    it("names all problems at once", () => {
+    it("reports all problems at once", () => {
         const hosts = hostsOf(["load-balancer", "control-plane-1", "control-plane-2"]);
 
         assert.throws(
@@ -93,18 +93,18 @@ describe("the configuration that arguments of KubeadmCluster stand for", () => {
         );
     });
 
-    it("has no argument of another platform, nor one that is misspelled", () => {
+    it("refuses misspelled arguments and those of another platform", () => {
         assert.throws(
             () => configOf("prod", { hosts: hostsOf(front), hostsKey, awsZones: [], apiServerExtraArg: {} }),
             /has 2 problems:\n {2}unknown argument awsZones; .*\n {2}unknown argument apiServerExtraArg; did you mean apiServerExtraArgs\?$/,
         );
     });
 
-    describe("while a machine is still to be made", () => {
+    describe("before a machine is created", () => {
         const { unknown } = pulumi as unknown as { unknown: unknown };
         const hosts = { ...hostsOf(front), "worker-1": { address: unknown, hostKey: unknown, user: "admin" } };
 
-        it("is checked as far as it is known", () => {
+        it("is validated as far as its values are known", () => {
             const config = configOf("prod", { hosts, hostsKey: unknown, certSANs: [unknown] });
 
             assert.deepEqual(nodeNames(config).workers, ["worker-1"]);

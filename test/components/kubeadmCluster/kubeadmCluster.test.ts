@@ -36,7 +36,7 @@ describe("KubeadmCluster", () => {
         assert.deepEqual(Object.keys(exported), ["KubeadmCluster", "machineUserData"]);
     });
 
-    it("gives what other resources of the program need, of which only the kubeconfig is secret", async () => {
+    it("outputs the kubeconfig, endpoint and nodes, with only the kubeconfig as a secret", async () => {
         await engineWith({});
         const cluster = new KubeadmCluster("prod", args);
 
@@ -50,7 +50,7 @@ describe("KubeadmCluster", () => {
         assert.equal(await pulumi.isSecret(cluster.nodes), false);
     });
 
-    it("gives apps the load balancer's address", async () => {
+    it("outputs the load balancer's address in `apps`", async () => {
         await engineWith({});
         const { apps } = new KubeadmCluster("prod", { ...args, ingress: "traefik" });
 
@@ -67,7 +67,7 @@ describe("KubeadmCluster", () => {
         );
     });
 
-    it("registers the secret output access for the CLI, and apiServer for the policy pack, but not as fields", async () => {
+    it("registers the secret output `access` for the CLI, and `apiServer` for the policy pack, but not as fields", async () => {
         await engineWith({});
         const cluster = new Watched("prod", { ...args, kubernetesVersion: "1.36.1", encryptionKeyVersion: 1 });
         await cluster.data;
@@ -91,7 +91,7 @@ describe("KubeadmCluster", () => {
         assert.ok("access" in cluster.registered && !("apiServer" in cluster.registered));
     });
 
-    it("names its resources after itself, so that a program can have several", async () => {
+    it("prefixes its resources with its name, so that a program can have several clusters", async () => {
         const engine = await engineWith({});
         const clusters = ["prod", "test"].map((name) => new KubeadmCluster(name, args));
         await Promise.all(clusters.map(({ kubeconfig }) => valueOf(kubeconfig)));
@@ -105,7 +105,7 @@ describe("KubeadmCluster", () => {
         assert.equal(new Set(resources.map((each) => each.urn)).size, resources.length);
     });
 
-    it("knows the cluster of the last update by its own outputs", async () => {
+    it("reads the previous update's facts from its own outputs", async () => {
         await engineWith({});
         const facts = await valueOf((await new Watched("prod", args).data).facts);
         const hosts = hostsOf(["load-balancer", "control-plane-1", "worker-1", "worker-2"]);
@@ -121,7 +121,7 @@ describe("KubeadmCluster", () => {
         await assert.rejects(refused.data, /KubeadmCluster prod: .*podSubnet/s);
     });
 
-    it("takes machines that are one output, as programs in other languages give them", async () => {
+    it("accepts `hosts` as a single Output, as programs in other languages pass it", async () => {
         const engine = await engineWith({});
         const hosts = pulumi.output(args.hosts) as unknown as typeof args.hosts;
         await valueOf(new KubeadmCluster("prod", { ...args, hosts }).kubeconfig);
@@ -132,7 +132,7 @@ describe("KubeadmCluster", () => {
         assert.deepEqual([host, port, user], ["10.0.0.3", 22, "root"]);
     });
 
-    it("expects its machines to be booting", async () => {
+    it("allows for machines that are still booting", async () => {
         const engine = await engineWith({});
         await valueOf(new KubeadmCluster("prod", args).kubeconfig);
 
@@ -143,7 +143,7 @@ describe("KubeadmCluster", () => {
         assert.match(String(claim?.inputs["stdin"]), /^MAY_BE_BOOTING='true'$/m);
     });
 
-    it("shows all steps before its machines are there", async () => {
+    it("previews all steps before its machines exist", async () => {
         const engine = await engineWith({}, true);
         const address = pulumi.output(unknown);
         const hosts = { ...args.hosts, "worker-1": { address, hostKey: address } };
@@ -164,7 +164,7 @@ describe("machineUserData", () => {
         [{}, "a15be525a8111092"],
         [{ revision: 2 }, "45d389bd1c1ea364"],
     ] as const) {
-        it(`keeps its text for ${JSON.stringify(given)}, because a change would replace servers`, async () => {
+        it(`returns unchanged user data for ${JSON.stringify(given)}, because a change would replace servers`, async () => {
             const text = await valueOf(machineUserData({ ...machine, ...given }));
 
             assert.equal(createHash("sha256").update(text).digest("hex").slice(0, 16), checksum);
@@ -182,7 +182,7 @@ describe("machineUserData", () => {
         assert.throws(() => machineUserData({ ...machine, revision: 3 as 2 }), /revision is 3; use the number 1 or 2/);
     });
 
-    it("gives a machine its host key and a login, as a secret where the key is one", async () => {
+    it("sets the host key and the authorized key, and is secret if the host key is secret", async () => {
         await engineWith({});
         const pair = (name: string) => ({
             privateKeyOpenssh: pulumi.secret(`PRIVATE ${name}`),

@@ -19,7 +19,7 @@ describe("haproxyConfig", () => {
         assert.ok(section("frontend kubernetes").includes("default_backend control-planes"));
     });
 
-    it("sends them to the API server of every control plane", () => {
+    it("sends connections to the API server of every control plane", () => {
         const servers = section("backend control-planes").filter((line) => line.startsWith("server "));
 
         assert.deepEqual(servers, ["server control-plane-1 10.0.0.11:6443", "server control-plane-2 10.0.0.12:6443"]);
@@ -42,23 +42,23 @@ describe("haproxyConfig", () => {
         );
     });
 
-    it("gives the handshake of a check its whole interval, and leaves dead machines to TCP", () => {
+    it("allows a health check's handshake the whole interval, and detects dead machines at the TCP level", () => {
         assert.doesNotMatch(text, /timeout check/);
         assert.match(text, /default-server tcp-ut 2s observe layer4 .* mark-down/);
     });
 
-    it("drains an API server that shuts down before its status could mark it down", () => {
+    it("drains a terminating API server before the HTTP status check can mark it down", () => {
         assert.deepEqual(
             section("backend control-planes").filter((line) => line.startsWith("http-check")),
             ['http-check expect error-status L7OKC ! string "[-]shutdown failed"', "http-check expect status 200"],
         );
     });
 
-    it("does not close the connections of a single API server", () => {
+    it("does not close connections if there is only one API server", () => {
         assert.doesNotMatch(haproxyConfig({ ...args, backends: args.backends.slice(0, 1) }), /shutdown-sessions|L7OKC/);
     });
 
-    it("keeps quiet watches open", () => {
+    it("keeps idle watches open", () => {
         const defaults = section("defaults");
 
         assert.ok(defaults.includes("timeout client 4h"));
@@ -67,7 +67,7 @@ describe("haproxyConfig", () => {
         assert.ok(defaults.includes("option srvtcpka"));
     });
 
-    it("shows statistics on the machine itself only", () => {
+    it("serves statistics on loopback only", () => {
         assert.ok(section("listen statistics").includes("bind 127.0.0.1:8404"));
     });
 
@@ -125,7 +125,7 @@ describe("the user's lines in haproxy.cfg", () => {
         ]);
     });
 
-    it("can add sections after the program's", () => {
+    it("can add sections after the generated ones", () => {
         const text = haproxyConfig({ ...args, settings: { sections: "frontend metrics\n    mode http\n" } });
 
         assert.equal(text, `${haproxyConfig(args)}\nfrontend metrics\n    mode http\n`);

@@ -11,11 +11,11 @@ describe("install-haproxy.sh", () => {
     beforeEach(() => {
         node = fakeNode();
         node.stub("ss", "echo LISTEN");
-        // Each reload brings another process.
+        // Each reload starts a process with a new PID.
         node.stub("curl", `echo "<b>pid = </b> $(grep --count reload-or-restart "$LOG/calls") "`);
     });
 
-    it("installs the package where it is missing, then gives it the cluster's configuration", () => {
+    it("installs HAProxy if it is missing, then writes the cluster's configuration", () => {
         node.stub("apt-get", `[[ $line != *install* ]] || install -m 0755 /dev/null '${node.path("../bin/haproxy")}'`);
 
         const run = install();
@@ -36,13 +36,13 @@ describe("install-haproxy.sh", () => {
         ]);
     });
 
-    it("needs no apt-get where HAProxy is there", () => {
+    it("does not need apt-get if HAProxy is installed", () => {
         node.stub("haproxy");
 
         assert.equal(install().status, 0);
     });
 
-    it("puts the configuration back that HAProxy cannot load, and says what it complains of", () => {
+    it("restores the previous configuration if HAProxy cannot load the new one, and reports the error", () => {
         node.stub("haproxy");
         node.write("/etc/haproxy/haproxy.cfg", "the one before\n");
         node.stub("curl", 'echo "<b>pid = </b> 7 "');
@@ -56,7 +56,7 @@ describe("install-haproxy.sh", () => {
         assert.equal(node.calls("systemctl reload-or-restart haproxy").length, 2);
     });
 
-    it("keeps the configuration that was seen loaded when another run was cut off after its change", () => {
+    it("restores the last working configuration, not the one that an interrupted run left behind", () => {
         node.stub("haproxy");
         node.write("/etc/haproxy/haproxy.cfg", "a bad one\n");
         node.write("/etc/haproxy/haproxy.cfg.before", "a good one\n");
@@ -67,7 +67,7 @@ describe("install-haproxy.sh", () => {
         assert.equal(node.read("/etc/haproxy/haproxy.cfg"), "a good one\n");
     });
 
-    it("does not touch the configuration that runs when HAProxy refuses another", () => {
+    it("keeps the running configuration if the new one fails validation", () => {
         node.stub("haproxy", "echo '[ALERT]    (9) : config : unknown keyword' >&2; exit 1");
         node.write("/etc/haproxy/haproxy.cfg", "the one before\n");
 
@@ -81,7 +81,7 @@ describe("install-haproxy.sh", () => {
         assert.deepEqual(node.calls("systemctl"), []);
     });
 
-    it("says that there is nothing to install HAProxy with", () => {
+    it("reports that both HAProxy and apt-get are missing", () => {
         const run = install();
 
         assert.match(run.stderr, /seen: {4}there is no HAProxy, and no apt-get to install it with\n/);
@@ -95,7 +95,7 @@ describe("install-haproxy.sh", () => {
         ["HAProxy version 3.0.11-1 2025/06/03", true],
     ] as const;
     for (const [version, drains] of versions) {
-        it(`${drains ? "keeps" : "leaves out"} the check that drains with ${version}`, () => {
+        it(`${drains ? "keeps" : "leaves out"} the drain check for ${version}`, () => {
             node.stub("haproxy", `echo '${version}'`);
             const backends = ["a", "b"].map((name) => ({ name, address: "10.0.0.1" }));
 

@@ -11,8 +11,8 @@ import { listening } from "../../support/servers";
 
 const nothing = { missing: [], unchecked: [] };
 
-describe("the check of mirrors", () => {
-    it("names files that are missing from the server or its checksum file, without showing the login", async () => {
+describe("the mirror check", () => {
+    it("names files that are missing from the server or its checksum file, without showing credentials", async () => {
         const [unlisted = "", gone = "", ...others] = neededFiles(configOf({}), ["amd64"]).map(({ path }) => path);
         const list = [gone, ...others].map((path) => `${"0".repeat(64)}  ${path}\n`).join("");
         const host = await serve(({ url }, response) => response.writeHead(url === `/${gone}` ? 404 : 200).end(list));
@@ -24,7 +24,7 @@ describe("the check of mirrors", () => {
     });
 
     for (const scheme of ["Basic", "Bearer"] as const) {
-        it(`names the images that a registry with ${scheme} lacks`, async () => {
+        it(`names the images that are missing from a registry with ${scheme} authentication`, async () => {
             const host = await serve(registry(scheme, []));
 
             assert.deepEqual(await check(settings("word", host)), {
@@ -33,7 +33,7 @@ describe("the check of mirrors", () => {
             });
         });
 
-        it(`tries a wrong login once with ${scheme}`, async () => {
+        it(`tries wrong credentials only once with ${scheme} authentication`, async () => {
             const tried: string[] = [];
 
             const { missing, unchecked } = await check(settings("wrong", await serve(registry(scheme, tried))));
@@ -46,7 +46,7 @@ describe("the check of mirrors", () => {
         });
     }
 
-    it("keeps the login from a server that the mirror redirects to", async () => {
+    it("does not send credentials to a server that the mirror redirects to", async () => {
         const tried: string[] = [];
         const location = `http://${await serve(registry("Bearer", tried))}/v2/`;
 

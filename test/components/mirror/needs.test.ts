@@ -13,8 +13,8 @@ const onAws = configOf({
     registryLogins: { "harbor.test": { username: "me", password: "word" } },
 });
 
-describe("what mirrors need", () => {
-    it("has each image of the addons", async () => {
+describe("the required mirror content", () => {
+    it("includes every addon image", async () => {
         const manifests = (await (await mockCluster({})).resources()).map(({ inputs }) => String(inputs.manifest));
         const used = new Set(manifests.join("\n").match(/(?<=image: )\S+/g));
 
@@ -23,7 +23,7 @@ describe("what mirrors need", () => {
         assert.deepEqual(new Set(ofAddons.map(({ name }) => name)), used);
     });
 
-    it("has no images of disabled components", () => {
+    it("excludes the images of disabled components", () => {
         const config = configOf({ cni: "none", kubeProxyMode: "none", metricsServer: "none", etcd: "external" });
 
         assert.deepEqual(
@@ -32,20 +32,20 @@ describe("what mirrors need", () => {
         );
     });
 
-    it("has the architecture and the files of the platform", () => {
+    it("includes the platform's files for its architecture", () => {
         assert.match(
             neededFiles(onAws, architecturesOf(onAws, [])).at(-1)?.path ?? "",
             /ecr-credential-provider-linux-arm64$/,
         );
     });
 
-    it("has the architectures of the mirror's files where the platform knows none", () => {
+    it("uses the architectures of the mirror's files if the platform specifies none", () => {
         assert.deepEqual(architecturesOf(configOf({}), ["v1/arm64/kubeadm"]), ["arm64"]);
         assert.deepEqual(architecturesOf(configOf({}), []), ["amd64"]);
     });
 });
 
-describe("the copy of an image", () => {
+describe("copying an image", () => {
     const image = neededImages(onAws).find(({ digest }) => digest !== undefined) ?? assert.fail();
     const { repository, tag, digest = "" } = image;
     const vendor = `--all --preserve-digests docker://registry.k8s.io/${repository}@${digest}`;
@@ -63,7 +63,7 @@ describe("the copy of an image", () => {
         ],
         ["http://harbor", { archive: "/m.tar" }, `--dest-tls-verify=false docker-archive:/m.tar docker://harbor:80`],
     ] as const) {
-        it(`goes to ${url} with ${JSON.stringify(options)}`, () => {
+        it(`targets ${url} with ${JSON.stringify(options)}`, () => {
             assert.equal(
                 copyArguments(image, registryAt(url, onAws), options).join(" "),
                 `--retry-times=3 ${expected}/${repository}:${tag}`,
@@ -71,7 +71,7 @@ describe("the copy of an image", () => {
         });
     }
 
-    it("is refused where the name in the mirror is not known", () => {
+    it("is refused if the mirror's URL path does not begin with /v2", () => {
         assert.throws(
             () => copyArguments(image, registryAt("https://a.test/api/v2", onAws), {}),
             /does not begin with \/v2/,

@@ -23,7 +23,7 @@ describe("a generation of keys", () => {
         });
     }
 
-    it("keeps given RSA and P-384 CAs as secrets, and generates only the rest", async () => {
+    it("stores user-supplied RSA and P-384 CAs as secrets, and generates only the rest", async () => {
         const given = { ca: intermediateCa(), frontProxyCa: wholePki().frontProxyCa };
 
         const { pki, engine, state } = await generate({ ...defaultSource, given });

@@ -54,7 +54,7 @@ describe("Pki", () => {
         );
     });
 
-    it("makes CAs for ten years, each with a key of its own", async () => {
+    it("creates CAs that are valid for ten years, each with its own key", async () => {
         const ca = await engine.resource("pki-front-proxy");
 
         assert.deepEqual(ca.inputs, {
@@ -96,7 +96,7 @@ describe("Pki", () => {
         assert.equal(request.isSecret("privateKeyPem"), true);
     });
 
-    it("signs one for its steps that lasts as long as the CA", async () => {
+    it("signs a client certificate for the program's steps that is valid as long as the CA", async () => {
         const { inputs } = await engine.resource("pki-steps");
 
         assert.deepEqual([inputs.validityPeriodHours, inputs.earlyRenewalHours], [87600, 0]);
@@ -120,7 +120,7 @@ describe("Pki", () => {
         });
     });
 
-    it("keeps every key secret, and no certificate", async () => {
+    it("marks private keys as secret, but not certificates", async () => {
         const secret = [pki.ca("etcd").keyPem, pki.admin.keyPem, pki.serviceAccountKey.privateKeyPem];
         const plain = [pki.ca("etcd").certPem, pki.admin.certPem, pki.serviceAccountKey.publicKeyPem];
 
@@ -129,7 +129,7 @@ describe("Pki", () => {
         assert.equal(await pulumi.isSecret(pki.controlPlaneFiles), true);
     });
 
-    it("gives a control plane of external etcd the client's certificate, and not the key of etcd's CA", async () => {
+    it("gives a control plane the etcd client certificate, but not the etcd CA key, if etcd is external", async () => {
         const external = new Pki("external", { etcd: "external", renewBeforeDays: 90 });
 
         const files = await valueOf(external.controlPlaneFiles);
@@ -144,7 +144,7 @@ describe("Pki", () => {
         assert.equal(inputs.earlyRenewalHours, 2160);
     });
 
-    it("makes the same resources in a preview", async () => {
+    it("registers the same resources in a preview", async () => {
         const preview = await mockPulumi({ preview: true });
         new Pki("pki", { etcd: "stacked", renewBeforeDays: 90 });
 
@@ -159,7 +159,7 @@ describe("Pki in a rotation", () => {
         ["2 sign", "2 finish", ["-v2"], "-v2"],
         ["2 trust", "1 finish", [""], ""],
     ] as const) {
-        it(`has the keys of ${to} after ${from}, and keeps those of older data`, async () => {
+        it(`uses the keys of phase ${to} after ${from}, and keeps the encryption keys of older data`, async () => {
             const record = { ...recordOf(from, to, ["old"]), snapshotKeys: ["older"] };
             const [signing] = trusted;
             const seed = `dev-pki-encryption-seed${finished}`;
@@ -188,7 +188,7 @@ describe("Pki in a rotation", () => {
         });
     }
 
-    it("keeps the versions of given keys for Secrets", async () => {
+    it("keeps the versions of user-supplied Secrets encryption keys", async () => {
         const sources = new Map([[1, { ...defaultSource, given: { encryptionKeys: ["given"] } }]]);
         const derived = encryptionKeys("dev-pki-encryption-seed", 2)[1];
 

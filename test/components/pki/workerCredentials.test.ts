@@ -10,7 +10,7 @@ const worker = { seed: "seed", node: "worker-1", machine: "container" };
 const others = Object.keys(worker).map((key) => ({ ...worker, [key]: "other" }));
 
 describe("bootstrapToken", () => {
-    it("has the 6 and 16 characters that kubeadm requires", () => {
+    it("has the 22 characters that kubeadm requires: 6 for the ID and 16 for the secret", () => {
         fc.assert(fc.property(fc.string(), (machine) => /^[a-z0-9]{22}$/.test(bootstrapToken({ ...worker, machine }))));
     });
 
@@ -18,7 +18,7 @@ describe("bootstrapToken", () => {
         assert.equal(bootstrapToken(worker), "hqi7pwehmygodlp49o9827");
     });
 
-    it("has another ID for another cluster, node or machine", () => {
+    it("has a different ID for each cluster, node and machine", () => {
         assert.equal(new Set([worker, ...others].map((each) => bootstrapToken(each).slice(0, 6))).size, 4);
     });
 });
@@ -66,7 +66,7 @@ describe("issueKubeletCertificate", () => {
         assert.deepEqual([certificate.keyUsage, certificate.ca], [["1.3.6.1.5.5.7.3.1"], false]);
     });
 
-    it("is valid for a year, also on a machine whose clock is behind", async () => {
+    it("is valid for a year, and backdated to allow for clock skew", async () => {
         mock.method(Date, "now", () => Date.parse("2026-11-21T08:00:00Z"));
 
         const { validFrom, validTo } = (await issue()).certificate;

@@ -19,7 +19,7 @@ describe("lock-rollout.sh", () => {
         assert.equal(node.read("/run/pulumi-kubeadm-gpu.rollout"), "held\n");
     });
 
-    it("creates the ConfigMap without claiming its data", () => {
+    it("creates the ConfigMap without taking ownership of its data field", () => {
         assert.equal(lock().stdout, "locked \n\n\n");
         assert.match(node.inputs(), /"name": "pulumi-kubeadm-rollout"/);
         assert.doesNotMatch(node.inputs(), /"data"/);
@@ -54,14 +54,14 @@ describe("record-rollout.sh", () => {
     const record = programScript("record-rollout");
     const PATCH = '{"data":{"gpu-1":null}}';
 
-    it("merges its entries, so that those of other workers stay", () => {
+    it("merges its entries, preserving those of other workers", () => {
         const node = fakeNode();
 
         assert.equal(node.run(record, { ...values, PATCH }).status, 0);
         assert.ok(node.calls()[0]?.endsWith(`patch configmap pulumi-kubeadm-rollout --type merge --patch ${PATCH}`));
     });
 
-    it("fails if they were not written", () => {
+    it("fails if the ConfigMap cannot be written", () => {
         const node = fakeNode();
         node.stub("kubectl", "exit 1");
 

@@ -51,7 +51,7 @@ describe("Rollout", () => {
         [9, 32, 4],
         [3, 2, 2],
     ] as const) {
-        it(`disrupts ${expected} at once with maxUnavailable ${maxUnavailable} and ${slots} slots`, async () => {
+        it(`disrupts workers ${expected} at a time with maxUnavailable ${maxUnavailable} and ${slots} slots`, async () => {
             assert.equal((await rollOut(changed, { maxUnavailable, slots })).mostAway, expected);
             assert.deepEqual(records, allAt(changed));
         });
@@ -62,13 +62,13 @@ describe("Rollout", () => {
         assert.deepEqual(records, allAt(relabeled));
     });
 
-    it("configures new workers at once, and leaves the others alone", async () => {
+    it("configures new workers in parallel, and leaves the others alone", async () => {
         const { reconfigured, mostAway } = await rollOut(old, { added: ["e", "f"] });
 
         assert.deepEqual([reconfigured, mostAway, records.get("f")], ["e f", 2, old]);
     });
 
-    it("takes running workers in turn if the records are missing", async () => {
+    it("updates running workers one at a time if the records are missing", async () => {
         records.clear();
 
         const { reconfigured, mostAway } = await rollOut(old);
@@ -76,7 +76,7 @@ describe("Rollout", () => {
         assert.deepEqual([reconfigured, mostAway], ["a b c d", 1]);
     });
 
-    it("forgets removed workers", async () => {
+    it("deletes the records of removed workers", async () => {
         records.set("removed", old);
 
         await rollOut(old);
@@ -91,7 +91,7 @@ describe("Rollout", () => {
     });
 
     for (const failsAt of ["reconfigure b", "finish b"]) {
-        it(`stops when ${failsAt} fails, and continues there`, async () => {
+        it(`stops when ${failsAt} fails, and resumes at that worker in the next rollout`, async () => {
             const { error, reconfigured } = await rollOut(changed, { failsAt });
 
             assert.equal(error, `b:\n${failsAt} failed\n\n1 updated; failed: b; not started: c, d`);
@@ -101,7 +101,7 @@ describe("Rollout", () => {
         });
     }
 
-    it("finishes a worker that is under way when another fails", async () => {
+    it("finishes an update in progress when another worker fails", async () => {
         const { error } = await rollOut(changed, { maxUnavailable: 2, failsAt: "reconfigure a" });
 
         assert.match(error, /1 updated; failed: a; not started: c, d$/);
@@ -161,7 +161,7 @@ describe("Rollout", () => {
     });
 
     for (const failingSave of [1, 2]) {
-        it(`disrupts no worker if write ${failingSave} of its progress fails`, async () => {
+        it(`disrupts no worker if progress write ${failingSave} fails`, async () => {
             const { error, reconfigured } = await rollOut(changed, { failingSave });
 
             assert.match(error, /not saved/);

@@ -40,7 +40,7 @@ describe("the stored script", () => {
             assert.match(node.inputs(), new RegExp(`token-secret: "?${tokenSecret}`));
         });
 
-        it("is private, and leaves neither the client key nor the token on the machine", async () => {
+        it("is readable only by its owner, and leaves neither the client key nor the token on the machine", async () => {
             const shown = visible(await run("worker-1-admit"));
 
             assert.deepEqual([node.mode(folder), node.mode(`${folder}/admit`)], ["700", "600"]);
@@ -52,7 +52,7 @@ describe("the stored script", () => {
             ["update", 0],
             ["delete", 1],
         ] as const) {
-            it(`gets the argument ${action}`, async () => {
+            it(`receives the ${action} argument`, async () => {
                 node.stub("kubectl", { "jsonpath={.metadata.name}": "echo worker-1" });
 
                 const { status, stdout } = await run("worker-1-admit", action);
@@ -63,7 +63,7 @@ describe("the stored script", () => {
             });
         }
 
-        it("fails a removal if it stays missing", async () => {
+        it("fails the node's removal if the script file stays missing", async () => {
             node.remove(`${folder}/admit`);
 
             const { status, stderr } = await run("worker-1-admit", "delete");
@@ -79,7 +79,7 @@ describe("the stored script", () => {
             node.run(script, await resolveKnown(values));
         });
 
-        it("gives kubeadm one document with the token of admit and the CA hash", async () => {
+        it("passes kubeadm one document with the admit step's token and the CA hash", async () => {
             const { status, stderr } = await run("worker-1-join");
 
             const config = parse(node.inputs()) as Record<string, Record<string, unknown>>;
@@ -93,7 +93,7 @@ describe("the stored script", () => {
             assert.equal(node.read("/etc/kubernetes/pki/kubelet.crt"), "kubelet certificate\n");
         });
 
-        it("is private, and leaves no token on the machine", async () => {
+        it("is readable only by its owner, and leaves no token on the machine", async () => {
             assert.ok(!visible(await run("worker-1-join")).includes(tokenSecret));
             assert.equal(node.mode(`${folder}/join`), "600");
         });

@@ -50,7 +50,7 @@ describe("the local Commands of a WorkerPool", () => {
         assert.ok(computer.lines("membership").includes(token));
     });
 
-    it("issue no certificate if the user has one", async () => {
+    it("issue no kubelet certificate if the user supplies one", async () => {
         await up(/^worker-rollout$/, { kubelet: { tlsCertFile: "/etc/own.crt", tlsPrivateKeyFile: "/etc/own.key" } });
 
         assert.ok(computer.lines("settle").includes("FILE_PATHS=()"));
@@ -60,7 +60,7 @@ describe("the local Commands of a WorkerPool", () => {
         assert.deepEqual((await up(/^worker-1-prepare$/, {}, running)).calls, ["prepare", "store", "membership"]);
     });
 
-    it("change running workers in turn, and in the next update only what differs from the records", async () => {
+    it("update running workers one at a time, and later apply only what differs from the records", async () => {
         const nodes = { "worker-2": { labels: { disk: "ssd" } } };
 
         const first = await up(/^worker-rollout$/, { workerNodes: 2 }, running);

@@ -45,7 +45,7 @@ describe("operations on releases", () => {
         describe(`a ${kind}`, () => {
             const full = releaseOf(web, widget, settings, ...retained);
 
-            it("returns its objects' paths, also for its own kinds", async () => {
+            it("returns its objects' API paths, including those of kinds that it defines", async () => {
                 const located = await installRelease(full, admin);
 
                 assert.deepEqual(
@@ -66,7 +66,7 @@ describe("operations on releases", () => {
                 await installRelease(full, admin);
             });
 
-            it("stays while it is configured", async () => {
+            it("is not removed while it is configured", async () => {
                 await installRelease(full, admin);
                 await removeOtherReleases(["app"], admin);
 
@@ -175,7 +175,7 @@ describe("operations on releases", () => {
         await assert.rejects(installRelease(manifest(web), admin), /billing/);
     });
 
-    it("yield to the user's CRDs if the release says so", async () => {
+    it("leave the user's CRDs alone if the release sets yieldsToOthers", async () => {
         admin.put([crd]);
 
         assert.deepEqual(await installRelease({ ...manifest(crd), yieldsToOthers: true }, admin), []);
@@ -223,14 +223,14 @@ describe("operations on releases", () => {
         assert.match(admin.calls.join("\n"), /saveEdits\napply .*=true Deployment/);
     });
 
-    it("keep Helm from deleting a claim that an upgrade drops", async () => {
+    it("keep Helm from deleting a PVC that an upgrade drops", async () => {
         await installRelease(chart(web, claim), admin);
         await installRelease(chart(web), admin);
 
         assert.match(admin.calls.join("\n"), /resource-policy=keep PersistentVolumeClaim shop\/data\nhelm /);
     });
 
-    it("refuse to move an installed chart", async () => {
+    it("refuse to move an installed chart to another namespace", async () => {
         await installRelease(chart(web), admin);
 
         await assert.rejects(
@@ -247,7 +247,7 @@ describe("operations on releases", () => {
         await installRelease(chart(web), admin);
     });
 
-    describe("the default class", () => {
+    describe("the default StorageClass", () => {
         const key = "storageclass.kubernetes.io/is-default-class";
         const own = objectNamed("StorageClass", "own");
         const release: ManifestRelease = { ...manifest(own), defaultClass: { kind: "StorageClass", name: "own" } };
@@ -261,7 +261,7 @@ describe("operations on releases", () => {
             assert.equal(admin.annotationsOf(own)[key], "false");
         });
 
-        it("stays the user's", async () => {
+        it("is not set if the user already has one", async () => {
             admin.put([objectNamed("StorageClass", "ceph")], { [key]: "true" });
             await installRelease(release, admin);
 

@@ -13,7 +13,7 @@ describe("pendingReason", () => {
         [{ updateStrategy: { type: "OnDelete" } }, { updatedReplicas: 0 }, /^$/],
         [{}, { desiredNumberScheduled: 3, updatedNumberScheduled: 3, numberAvailable: 2 }, /2 of 3 pods/],
     ] as const) {
-        it(`judges ${JSON.stringify({ spec, status })}`, () => {
+        it(`evaluates the readiness of ${JSON.stringify({ spec, status })}`, () => {
             const live = {
                 ...objectNamed("Deployment", "web", { generation: 2 }),
                 spec,

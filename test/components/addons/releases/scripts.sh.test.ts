@@ -52,7 +52,7 @@ describe("the scripts of releases", () => {
             });
         }
 
-        it("passes on Helm's error, and leaves neither Helm nor secrets", () => {
+        it("reports Helm's error, and leaves no Helm binary or secrets on the machine", () => {
             node.stub("helm", "echo 'Error: invalid MTU' >&2; exit 1");
             const run = install();
 
@@ -62,7 +62,7 @@ describe("the scripts of releases", () => {
             assert.doesNotMatch(Object.values(node.files()).join(), /the kubeconfig|hunter2/);
         });
 
-        it("refuses a chart that was changed", () => {
+        it("refuses a chart with the wrong checksum", () => {
             node.write("/opt/mirror/addon", "changed");
 
             assert.match(install({ PINS: [] }).stderr, /addon has checksum/);
@@ -77,7 +77,7 @@ describe("the scripts of releases", () => {
             assert.equal(gunzipSync(Buffer.from(packed, "base64")).toString(), "the addon\n");
         });
 
-        it("refuses a mirror's file that is not the pinned one", () => {
+        it("refuses a mirrored file that does not match the pinned checksum", () => {
             const run = withMirror("fetch-manifests", { PINS: ["a".repeat(64)] });
 
             assert.notEqual(run.status, 0);
@@ -95,7 +95,7 @@ describe("the scripts of releases", () => {
                 KUBECONFIG_TEXT,
             });
 
-        it("passes on input, output and failure", () => {
+        it("forwards stdin, stdout, stderr and the exit status", () => {
             node.stub("kubectl", "echo partial; echo invalid >&2; exit 1");
             const { status, stdout, stderr } = kubectl(["apply", "--filename", "-"]);
 
