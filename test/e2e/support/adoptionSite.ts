@@ -34,7 +34,7 @@ export class AdoptionSite {
         this.folder = join(cacheFolder(), stack);
     }
 
-    /** The private key that opens all machines. */
+    /** The private SSH key for all machines. */
     get key(): string {
         return this.read("key");
     }
@@ -67,7 +67,7 @@ export class AdoptionSite {
         );
     }
 
-    /** Waits until all pods run and no container starts or ends any more, and records the containers. */
+    /** Waits until all pods are running and the set of containers is stable, then records it. */
     async recordContainers(): Promise<void> {
         const settled = await waitFor("the pods to settle", 600, async () => {
             const before = await this.containers();
@@ -87,7 +87,7 @@ export class AdoptionSite {
         assert.deepEqual(await this.containers(), lines(this.read("containers")));
     }
 
-    /** Asserts that `status` finds nothing wrong once pods have started, and whether it calls the cluster observed. */
+    /** Waits until `status` reports no problems, and mentions observe mode only if `adoption` is "observe". */
     async isHealthy(adoption: "observe" | "manage"): Promise<void> {
         await waitFor("a healthy status", 90, async () => {
             const { findings } = await statusOf(this.cluster);

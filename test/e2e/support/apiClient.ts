@@ -8,12 +8,12 @@ const limitMilliseconds = 2000;
 /** Left to negotiate, Node 20 and the API server pick P-384, which triples the CPU time of each handshake. */
 const ecdhCurve = "X25519";
 
-/** Calls to the API server, each with a connection of its own and a limit of two seconds. */
+/** An API server client. By default each request opens a new connection. Requests time out after two seconds. */
 export class ApiClient {
     readonly server: string;
     private readonly agent: Agent;
 
-    /** With `keepAlive` calls share connections, which costs a tenth of the processor time. */
+    /** With `keepAlive`, requests share connections, which takes a tenth of the CPU time. */
     constructor(
         private readonly kubeconfigFile: string,
         server?: string,
@@ -28,7 +28,7 @@ export class ApiClient {
         });
     }
 
-    /** The same client as a controller is one: it keeps its connection. */
+    /** Returns a copy of this client that reuses its connection, as a controller does. */
     keptAlive(): ApiClient {
         return new ApiClient(this.kubeconfigFile, this.server, true);
     }
@@ -68,7 +68,7 @@ export class ApiClient {
     }
 }
 
-/** The message of the Kubernetes Status that an answer is, or the beginning of the answer. */
+/** Returns the message of a Kubernetes Status response, or the start of any other response. */
 function messageIn(text: string): string {
     return /"message":"([^"]*)"/.exec(text)?.[1] ?? text.slice(0, 300);
 }

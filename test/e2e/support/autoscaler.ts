@@ -1,7 +1,7 @@
 import type { LocalCluster } from "./cluster";
 import { waitFor } from "./command";
 
-/** As long as metrics take to tell of a node or pod that is new: two looks at it, 15 s apart, and a controller's own turn. */
+/** Time allowed for metrics of a new node or pod to appear: two scrapes 15 s apart, plus a controller sync. */
 export const metricsSeconds = 180;
 const name = "busy";
 
@@ -18,7 +18,7 @@ export async function autoscalerWorks(cluster: LocalCluster): Promise<void> {
     }
 }
 
-/** A pod that takes more than it asks for, which has another one come. */
+/** A Deployment that uses more CPU than it requests, and an autoscaler that therefore adds a second pod. */
 function busyDeployment(image: string): unknown {
     const metadata = { name, labels: { app: name } };
     const container = {

@@ -1,7 +1,7 @@
 import { homedir } from "node:os";
 import { join } from "node:path";
 
-/** Where the project's scripts keep what can be used again, and a Docker daemon that they start its data. */
+/** The cache of the project's scripts. A Docker daemon that they start also keeps its data here. */
 export function cacheFolder(): string {
     return (
         process.env["PULUMI_KUBEADM_CACHE"] ??

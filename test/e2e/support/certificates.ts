@@ -1,11 +1,11 @@
 import type { LocalCluster } from "./cluster";
 
-/** Gives a control plane's API server another certificate of its CA, for so many days. The earlier one is kept aside. */
+/** Reissues an API server's certificate so that it expires in `days`. Saves the original as /root/kept.crt. */
 export async function shortenCertificate(cluster: LocalCluster, machine: string, days: number): Promise<void> {
     await cluster.onMachine(machine, `cp -p ${pki}/apiserver.crt /root/kept.crt; ${signed("apiserver", "ca", days)}`);
 }
 
-/** Ends the certificates by which members of etcd and API servers know each other, and all that still trusts them. */
+/** Expires the etcd and API server certificates, and kills both processes to drop their open connections. */
 export async function endCertificates(cluster: LocalCluster, machine: string): Promise<void> {
     const ended = [
         signed("apiserver", "ca", 0),
@@ -16,7 +16,7 @@ export async function endCertificates(cluster: LocalCluster, machine: string): P
 
 const pki = "/etc/kubernetes/pki";
 
-/** The command that makes another certificate of a CA's with the names of this one. */
+/** Returns a shell command that reissues a certificate with the same names, signed by `ca`. */
 function signed(name: string, ca: string, days: number): string {
     const request = `openssl x509 -x509toreq -in ${pki}/${name}.crt -signkey ${pki}/${name}.key -copy_extensions copyall`;
     const sign = `openssl x509 -req -CA ${pki}/${ca}.crt -CAkey ${pki}/${ca}.key -copy_extensions copyall -set_serial 20`;

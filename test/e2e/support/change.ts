@@ -7,18 +7,18 @@ import { Ledger } from "./ledger";
 import { answeredWithin, Traffic } from "./traffic";
 
 export interface Expectations {
-    /** Nodes and other machines of which steps run; of no other machine does any. */
+    /** The exact set of machines whose steps run. */
     readonly machines: readonly string[];
-    /** Steps of the cluster as a whole that run, without the stack's name: declare, load-balancer-haproxy. */
+    /** The cluster-wide steps that run, without the stack name prefix: declare, load-balancer-haproxy. */
     readonly clusterSteps?: readonly string[];
-    /** How long the API may stay without an answer. @default 5 s, which takes three control planes */
+    /** The longest allowed API outage. @default 5 s, which requires three control planes */
     readonly longestGapSeconds?: number;
 }
 
 /**
- * Edits a stack and runs the update, and asserts what is promised of every change: the preview says which steps run,
- * only those of the named machines do, a second update has nothing to do, and meanwhile the API answers and loses
- * nothing that it acknowledged.
+ * Edits a stack, runs the update and asserts the guarantees of every change: the preview predicts the steps, only the
+ * expected machines are touched, the API stays available and loses no acknowledged write, and a second update is a
+ * no-op.
  */
 export async function change(cluster: LocalCluster, settings: Settings, expected: Expectations): Promise<void> {
     cluster.configure(settings);
@@ -34,7 +34,7 @@ export async function change(cluster: LocalCluster, settings: Settings, expected
     await isSettled(cluster);
 }
 
-/** The same for the load balancer and nodes that are made anew with it, while the API gives no answer. */
+/** Like `change`, but replaces the load balancer along with `nodes`, so API availability is not checked. */
 export async function changeWithLoadBalancer(cluster: LocalCluster, nodes: readonly string[]): Promise<void> {
     cluster.configure({ replace: ["load-balancer", ...nodes] });
     const predicted = await cluster.predictedSteps();
@@ -49,14 +49,14 @@ export async function changeWithLoadBalancer(cluster: LocalCluster, nodes: reado
     await isSettled(cluster);
 }
 
-/** Asserts that an update of a stack as it is has nothing to do. */
+/** Asserts that another update is a no-op. */
 export async function isSettled(cluster: LocalCluster): Promise<void> {
     const again = cluster.pulumi("up");
     await again.succeeds();
     assert.deepEqual(again.events.work(), []);
 }
 
-/** Waits for the pods of kubeadm's addons, which Kubernetes goes on replacing after an update has ended. */
+/** Waits for the DNS and kube-proxy rollouts, which continue after an update has finished. */
 export async function addonsAreRolledOut(cluster: LocalCluster): Promise<void> {
     for (const addon of ["deployment/coredns", "daemonset/node-dns", "daemonset/kube-proxy"]) {
         await cluster.kubectl(["rollout", "status", "--namespace", "kube-system", addon, "--timeout", "300s"]);
@@ -73,7 +73,7 @@ export async function isSilent(cluster: LocalCluster): Promise<void> {
     );
 }
 
-/** Does something while the API is read and written all the time, and asserts that it answered and lost nothing. */
+/** Runs `work` under constant API reads and writes, and asserts that the API stayed available and lost no write. */
 export async function underTraffic<T>(api: ApiClient, longestGapSeconds: number, work: () => Promise<T>): Promise<T> {
     const began = Date.now();
     const traffic = await Traffic.start(api);
@@ -108,7 +108,7 @@ function assertTouched(stack: string, events: EventLog, { machines, clusterSteps
     );
 }
 
-/** The machine that a step is about: machines-worker-1 and worker-1-join are about worker-1. */
+/** Returns the machine that a step belongs to: worker-1 for both machines-worker-1 and worker-1-join. */
 function machineOf(step: string): string | undefined {
     return /^(?:machines-)?([a-z-]+-\d+)(?:-[a-z-]+)?$/.exec(step)?.[1];
 }

@@ -9,31 +9,33 @@ import { stringify } from "yaml";
 import { listening, webServer } from "../../support/servers";
 import { run, waitFor } from "./command";
 
-/** Names that only the proxy knows: of the web server, and of the registry as if it were another one. */
+/** Host names that only the proxy resolves: the web server, and an alias that poses as a second registry. */
 export const outside = { files: "files.outside.test", registry: "registry.outside.test" };
 export const registryLogin = { username: "robot", password: 'pull "se$ame' };
-/** That password by bcrypt. */
+/** The bcrypt hash of that password. */
 const htpasswd = "robot:$2b$04$tEZ3M5TYklHIZ9PBnm.60OQMCNqQs1ClsjVUyQU.DDvPITdaYNXam";
 const proxyLogin = "CORP\\me:open@sesame $'#";
 const registryPort = 5443;
 
-/** All that machines of a closed network reach: a registry with a login and its own CA, and a proxy with a login. */
+/**
+ * The only services that an isolated network can reach: a registry with a private CA, and a proxy. Both need a login.
+ */
 export class ClosedSite {
     private readonly folder = mkdtempSync(join(tmpdir(), "pulumi-kubeadm-site-"));
-    /** What the web server behind the proxy serves. */
+    /** The document root of the web server behind the proxy. */
     readonly files = join(this.folder, "files");
-    /** "METHOD host" of all that machines have asked the proxy for. */
+    /** "METHOD host" of every request that machines sent to the proxy. */
     readonly asked = new Set<string>();
     readonly registry: string;
-    /** PEM. */
+    /** The registry's CA certificate, as PEM. */
     ca = "";
-    /** As people type it, with its login. */
+    /** The proxy URL with unescaped credentials, as a user would type it. */
     proxy = "";
-    /** This computer needs no login. */
+    /** The proxy URL for the test host, which needs no credentials. */
     proxyOfOperator = "";
     private process: ChildProcess | undefined;
 
-    /** `address` is that of this computer in the network of the machines. */
+    /** `address` is the test host's address in the machines' network. */
     constructor(readonly address: string) {
         this.registry = `${address}:${registryPort}`;
     }

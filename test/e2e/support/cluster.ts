@@ -17,25 +17,25 @@ export const project = join(__dirname, "..", "..", "..");
 const bin = join(project, "cli", "bin.js");
 
 /**
- * Flags for the most that the engine can write without secrets: from 3 on it writes the answers of all providers as
- * they are, and so does its SDK with --debug.
+ * The most verbose engine flags that leak no secrets. From -v=3 the engine logs raw provider responses, as does its SDK
+ * with --debug.
  */
 export const verbose = ["-v=2", "--logtostderr", "--logflow"];
 
-/** Configuration of a stack, by key without the project's name. */
+/** Stack configuration. Keys have no project name prefix. */
 export type Settings = Readonly<Record<string, unknown>>;
 
-/** A run of the engine. */
+/** A run of the Pulumi engine. */
 export interface EngineRun {
     readonly events: EventLog;
     readonly finished: Promise<Finished>;
-    /** Its output once it ended well; else an error with the last lines. */
+    /** Returns the output on success; otherwise throws with its last lines. */
     succeeds(): Promise<string>;
-    /** Its output once it failed; an error if it did not. */
+    /** Returns the output on failure; throws if the run succeeded. */
     fails(): Promise<string>;
 }
 
-// Files that the engine is given, and what a killed one leaves.
+// Holds the engine's event logs and temporary files, which a killed engine leaves behind.
 const temporary = mkdtempSync(join(tmpdir(), "pulumi-kubeadm-e2e-"));
 
 /** Removes what the tests wrote outside the checkout. */
@@ -43,16 +43,16 @@ export function removeTemporaryFiles(): void {
     rmSync(temporary, { recursive: true, force: true });
 }
 
-/** A daemon that `npm start` started ends with the last container. */
+/** Ensures that Docker is running: a daemon started by `npm start` stops with the last container. */
 export async function startDocker(): Promise<void> {
     await ensureDocker();
 }
 
-/** A cluster on local machines in a stack of its own, handled with the commands that a user has. */
+/** A cluster on local machines in its own stack, operated through the user-facing commands. */
 export class LocalCluster {
     /** The stack's own folder: state, kubeconfig, login key. */
     readonly folder: string;
-    /** All that the engine has written to its output. */
+    /** The output of every engine run so far. */
     readonly outputs: string[] = [];
     private readonly configFile: string;
     private readonly initialSettings: Settings | undefined;
@@ -91,7 +91,7 @@ export class LocalCluster {
         this.configure(settings);
     }
 
-    /** Changes the stack's configuration; undefined takes a key out. */
+    /** Changes the stack's configuration; undefined removes a key. */
     configure(changes: Settings): void {
         this.settings = { ...this.settings, ...changes };
         const entries = Object.entries(this.settings).filter(([, value]) => value !== undefined);
@@ -111,7 +111,7 @@ export class LocalCluster {
 
     /** Updates the stack with the program in another folder, such as that of an earlier release. */
     async upWith(folder: string): Promise<void> {
-        // This writes the configuration to the stack's folder, and the status writes its kubeconfig.
+        // This writes the configuration to the stack's folder. `status` below writes the kubeconfig.
         await this.atLowPriority("pulumi", "stack", "init").succeeds();
         const stack = ["--stack", this.stack, "--config-file", join(this.folder, `Pulumi.${this.stack}.yaml`)];
         const flags = ["--yes", "--skip-preview", "--suppress-outputs", "--skip-plugin-pre-install", ...stack];
@@ -119,7 +119,7 @@ export class LocalCluster {
         await this.status();
     }
 
-    /** `npm run review -- --json`, which also ends with an error when it refuses. */
+    /** `npm run review -- --json`. Ignores the exit code, which is also non-zero when a change is refused. */
     async review(): Promise<Review> {
         const { stdout, output } = await this.atLowPriority("review", "--json").finished;
         if (!stdout.startsWith("{")) {
@@ -128,15 +128,15 @@ export class LocalCluster {
         return JSON.parse(stdout) as Review;
     }
 
-    /** "op name" of the steps that an update would make, as `pulumi preview --json` says. */
+    /** "op name" of the steps that `pulumi preview --json` predicts. */
     async predictedSteps(): Promise<string[]> {
         const text = await this.atLowPriority("pulumi", "preview", "--json").succeeds();
-        // apitype.PreviewDigest of Pulumi, as far as it matters here.
+        // The relevant part of Pulumi's apitype.PreviewDigest.
         const { steps } = JSON.parse(text) as { steps: readonly { op: string; urn: string }[] };
         return operationsOf(steps.map(({ op, urn }) => ({ op, name: nameOf(urn) })));
     }
 
-    /** Starts the cluster unless it was. A start that failed is not tried again. */
+    /** Starts the cluster once. A failed start is not retried. */
     async isStarted(): Promise<void> {
         this.started ??= this.start(...verbose).succeeds();
         await this.started;
@@ -152,7 +152,7 @@ export class LocalCluster {
         }
     }
 
-    /** `npm stop`, and the end of its configuration and archives. */
+    /** Runs `npm stop`, then deletes the stack file and the stack's archives. */
     async stop(): Promise<void> {
         await this.atLowPriority("destroy").succeeds();
         rmSync(this.configFile, { force: true });
@@ -164,7 +164,7 @@ export class LocalCluster {
         }
     }
 
-    /** The deployment with its secrets in the clear. */
+    /** The exported state, with secrets in plaintext. */
     async state(): Promise<unknown> {
         return JSON.parse(await this.atLowPriority("pulumi", "stack", "export", "--show-secrets").succeeds());
     }
@@ -187,18 +187,18 @@ export class LocalCluster {
         return run(findKubectl(software.kubernetes), [...kubeconfig, ...args], { input });
     }
 
-    /** An image with a shell, nslookup and nc, which is on every node; of this program's images the only one with all. */
+    /** Returns flannel's image: it is on every node, and is the only deployed image with a shell, nslookup and nc. */
     imageWithShell(): Promise<string> {
         const path = "jsonpath={.items[0].spec.template.spec.containers[0].image}";
         return this.kubectl(["get", "daemonsets", "--namespace", "kube-flannel", "--output", path]);
     }
 
-    /** `npm run status`; it gives another exit code than 0 unless all is well. At the priority of a client. */
+    /** `npm run status`, at normal CPU priority. Exits non-zero unless the cluster is healthy. */
     status(...flags: string[]): Promise<Finished> {
         return this.cli(["status", ...flags]).finished;
     }
 
-    /** Any command of `pulumi-kubeadm` on this stack, at the priority of a client. */
+    /** Runs a `pulumi-kubeadm` command on this stack, at normal CPU priority. */
     cli(args: readonly string[], input = ""): Command {
         return new Command(process.execPath, [bin, ...args], {
             environment: this.environment(),
@@ -212,7 +212,7 @@ export class LocalCluster {
         return this.atLowPriority(name, ...args);
     }
 
-    /** `npm run backup`, of a snapshot that a machine has if one is named; the path on this computer. */
+    /** `npm run backup`. Fetches an existing snapshot if one is named. Returns the local path. */
     async backup(...listed: readonly [] | readonly [string]): Promise<string> {
         return (await this.atLowPriority("backup", ...listed).succeeds()).trim();
     }
@@ -221,12 +221,12 @@ export class LocalCluster {
         return new ApiClient(join(this.folder, "kubeconfig"));
     }
 
-    /** The container that is a machine. */
+    /** The name of a machine's container. */
     container(machine: string): string {
         return `pulumi-kubeadm-${this.stack}-${machine}`;
     }
 
-    /** The names of all machines that there are. */
+    /** The names of all machines, including stopped ones. */
     async machines(): Promise<string[]> {
         const filter = `label=pulumi-kubeadm=pulumi-kubeadm-${this.stack}`;
         const names = await run("docker", ["ps", "--all", "--filter", filter, "--format", "{{.Names}}"]);
@@ -243,7 +243,7 @@ export class LocalCluster {
         return run("docker", command, { input: script });
     }
 
-    /** The arguments of the newest process of a program on a machine, or its variables, one a line. */
+    /** The arguments or environment of a program's newest process on a machine, one entry per line. */
     process(machine: string, program: string, what: "cmdline" | "environ" = "cmdline"): Promise<string> {
         return this.onMachine(machine, `tr '\\0' '\\n' <"/proc/$(pgrep --newest --exact ${program})/${what}"`);
     }
@@ -256,7 +256,7 @@ export class LocalCluster {
         return lines.flatMap((line) => (line.endsWith(" True") ? line.split(" ", 1) : [])).sort();
     }
 
-    /** "name status" of each member of etcd, as the one on a control plane sees them. */
+    /** "name status" of each etcd member, as listed by the member on `asSeenFrom`. */
     async etcdMembers(asSeenFrom = "control-plane-1"): Promise<string[]> {
         const pki = "/etc/kubernetes/pki/etcd";
         const flags = ["--cacert", `${pki}/ca.crt`, "--cert", `${pki}/server.crt`, "--key", `${pki}/server.key`];
@@ -290,7 +290,7 @@ export class LocalCluster {
         }
     }
 
-    /** The variables of a user without a backend of their own, who uses this stack. */
+    /** The environment of a user who selects this stack and has no Pulumi backend configured. */
     environment(): NodeJS.ProcessEnv {
         return {
             ...process.env,
@@ -300,13 +300,13 @@ export class LocalCluster {
             PULUMI_ACCESS_TOKEN: undefined,
             PULUMI_CONFIG_PASSPHRASE: undefined,
             PULUMI_CONFIG_PASSPHRASE_FILE: undefined,
-            // The flag --event-log is one of these.
+            // Enables --event-log.
             PULUMI_DEBUG_COMMANDS: "true",
             TMPDIR: temporary,
         };
     }
 
-    /** The variables with which any Pulumi program reads this stack's outputs. */
+    /** The environment that lets any Pulumi program read this stack's outputs. */
     backendEnvironment(): NodeJS.ProcessEnv {
         return {
             ...this.environment(),

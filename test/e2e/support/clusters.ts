@@ -10,7 +10,7 @@ export function localCluster(stack: string, network: number, settings: Settings)
     return newCluster(stack, { platform: "local", ...own, ...settings });
 }
 
-/** A cluster that is gone when the tests have ended, however they did. */
+/** A cluster that is destroyed after the tests, whether they pass or fail. */
 export function newCluster(stack: string, settings: Settings): LocalCluster {
     const made = new LocalCluster(stack, settings);
     clusters.push(made);

@@ -1,12 +1,11 @@
 import { type ChildProcess, spawn } from "node:child_process";
 
-/** How a command ended. */
+/** The result of a command. */
 export interface Finished {
-    /** -1 when a signal ended it. */
+    /** -1 if it was killed by a signal. */
     readonly code: number;
-    /** Standard output. */
     readonly stdout: string;
-    /** Standard output and error, in the order of their arrival. */
+    /** stdout and stderr, interleaved. */
     readonly output: string;
 }
 
@@ -16,7 +15,7 @@ export interface CommandOptions {
     readonly input?: string;
 }
 
-/** A command that runs. */
+/** A running command. */
 export class Command {
     readonly finished: Promise<Finished>;
     private stdout = "";
@@ -50,7 +49,7 @@ export class Command {
         });
     }
 
-    /** Its standard output once it ended well; else an error with the last lines of all that it wrote. */
+    /** Returns stdout on success; otherwise throws with the last lines of the output. */
     async succeeds(): Promise<string> {
         const { code, stdout, output } = await this.finished;
         if (code !== 0) {
@@ -61,12 +60,12 @@ export class Command {
     }
 }
 
-/** Runs a command to its end and gives what it wrote. */
+/** Runs a command and returns its stdout. Throws if it fails. */
 export function run(file: string, args: readonly string[], options: CommandOptions = {}): Promise<string> {
     return new Command(file, args, options).succeeds();
 }
 
-/** Waits until a check gives something. The error names what was waited for and, as its cause, what was seen last. */
+/** Polls until `check` returns a value. The timeout error names `what`, and its cause is the last error of `check`. */
 export async function waitFor<T>(
     what: string,
     limitSeconds: number,
@@ -88,7 +87,6 @@ export async function waitFor<T>(
     throw new Error(`waited ${limitSeconds} s for ${what}`, { cause: seen });
 }
 
-/** Lets time pass. */
 export function pause(milliseconds: number): Promise<void> {
     return new Promise((resolve) => setTimeout(resolve, milliseconds));
 }
@@ -97,7 +95,6 @@ function lastLines(text: string): string {
     return text.trimEnd().split("\n").slice(-60).join("\n");
 }
 
-/** The lines of an output. */
 export function lines(text: string): string[] {
     return text.trim().split("\n");
 }

@@ -130,7 +130,7 @@ export const lockedOut: Damage = {
     finding: /admin kubeconfig is denied/,
 };
 
-/** Another Node takes the free podCIDR for a moment, so that the deleted one cannot get the same again. */
+/** A temporary Node claims the freed podCIDR, so that the deleted Node cannot get the same one again. */
 export function deletedNode(name: string): Damage {
     return {
         script: `k delete node ${name}; ${created({ apiVersion: "v1", kind: "Node", metadata: { name: "other" } })}

@@ -7,15 +7,15 @@ const pauseMilliseconds = 250;
 const shortestMilliseconds = 300;
 
 /**
- * The disk that all machines of a cluster under test share with whatever else this computer does. While it stands still no
- * member of etcd can write, however many there are; machines of their own would have disks of their own.
+ * Records stalls of the disk that all test machines share with the host. A stall blocks writes on every etcd member at
+ * once, which would not happen on real machines with separate disks.
  */
 export class Disk {
     private readonly standstills: Span[] = [];
     private isWatched = true;
     private readonly ended: Promise<void>;
 
-    /** Watches it with a small write at a time, in a folder that is on it. */
+    /** Starts timing small synced writes in `folder`, which must be on that disk. */
     constructor(folder: string) {
         this.ended = this.watch(folder);
     }
@@ -31,7 +31,7 @@ export class Disk {
         const file = await open(join(own, "write"), "w");
         while (this.isWatched) {
             const from = Date.now();
-            // In the same place each time, as etcd writes into a file that has its size from the start.
+            // Overwrite in place, as etcd does in its preallocated files.
             await file.write("x", 0);
             await file.datasync();
             const to = Date.now();

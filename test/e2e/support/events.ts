@@ -6,12 +6,12 @@ export interface Step {
     readonly op: string;
     readonly type: string;
     readonly name: string;
-    /** Places in the order of all events; no end when it failed or was cut off. */
+    /** Event sequence numbers. `ended` is undefined if the step failed or was interrupted. */
     readonly began: number;
     readonly ended: number | undefined;
 }
 
-/** The part of the engine's events that matters here, see apitype.EngineEvent of Pulumi. */
+/** The relevant part of Pulumi's apitype.EngineEvent. */
 interface EngineEvent {
     readonly sequence: number;
     readonly resourcePreEvent?: { readonly metadata: Metadata };
@@ -27,7 +27,7 @@ interface Metadata {
 
 /** Operations that change nothing. */
 const looks = ["same", "read", "refresh"];
-/** The two halves of "replace", which the engine names beside it. */
+/** The two halves of a replacement, which the engine reports in addition to "replace". */
 const halves = ["create-replacement", "delete-replaced"];
 
 /** "op name" of all of the steps of a replacement. */
@@ -35,7 +35,7 @@ export function replacing(name: string): string[] {
     return ["replace", ...halves].map((op) => `${op} ${name}`);
 }
 
-/** "op name" of steps that are more than a look, sorted; a replacement is one. */
+/** Sorted "op name" of the steps that change something. A replacement counts as one step. */
 export function operationsOf(steps: readonly { readonly op: string; readonly name: string }[]): string[] {
     return steps
         .filter(({ op }) => ![...looks, ...halves].includes(op))
@@ -55,7 +55,7 @@ export class EventLog {
 
     constructor(readonly file: string) {}
 
-    /** The steps so far that are more than a look, in their order. */
+    /** The steps so far that change something, in order. */
     steps(): Step[] {
         const events = this.events();
         return events.flatMap(({ sequence, resourcePreEvent }) => {
@@ -70,7 +70,7 @@ export class EventLog {
         });
     }
 
-    /** "op name" of each step that ran a command or made something: components and their own summaries are left out. */
+    /** "op name" of each step, excluding components and Pulumi's built-in resources. */
     work(): string[] {
         return this.steps()
             .filter(({ type }) => !type.startsWith("kubeadm:") && !type.startsWith("pulumi:"))
@@ -85,7 +85,7 @@ export class EventLog {
         );
     }
 
-    /** "op name" of every step that is more than a look, sorted: what a preview predicts. */
+    /** Sorted "op name" of the steps that change something, for comparison with a preview. */
     operations(): string[] {
         return operationsOf(this.steps());
     }

@@ -3,7 +3,7 @@ import { keyPair } from "../../support/keyPair";
 import { programScript } from "../../support/programScripts";
 import { run } from "./command";
 
-/** A machine as the key `hosts` names it. */
+/** An entry of the `hosts` setting. */
 export interface ExistingMachine {
     readonly address: string;
     readonly ipv6Address?: string;
@@ -12,20 +12,20 @@ export interface ExistingMachine {
     readonly hostKey: string;
 }
 
-// Until systemd is there, it cannot be asked to wait.
+// Polls, because systemctl cannot wait before systemd has started.
 const untilItRuns = "until systemctl is-active --quiet ssh 2>/dev/null; do sleep 0.2; done";
-// Of a system in which one service has failed it says so with an error.
+// Checks the output, because is-system-running exits non-zero if any unit has failed.
 const untilItHasStarted =
     "until [[ $(systemctl is-system-running 2>/dev/null) == @(running|degraded) ]]; do sleep 0.2; done";
 
-/** Machines that no stack has made: containers of this computer, "m1" and so on, that one key opens. */
+/** Machines created outside any stack: local containers named "m1" and so on, which share one SSH key. */
 export class ExistingMachines {
     /** The private key. */
     readonly key: string;
     readonly publicKey: string;
     private readonly made: string[] = [];
 
-    /** `network` is a prefix of three numbers: 172.31.250 */
+    /** `network` is the first three octets, such as 172.31.250. */
     constructor(
         readonly cluster: string,
         private readonly network: string,
@@ -40,7 +40,7 @@ export class ExistingMachines {
         await this.networkScript("create");
     }
 
-    /** Makes the machine of a number, with sshd on a port of its own if one is given. */
+    /** Creates the machine with this number, optionally with sshd on a custom port. */
     async make(number: number, port?: number): Promise<ExistingMachine> {
         const hostKey = keyPair();
         const address = `${this.network}.${number}`;
@@ -69,7 +69,7 @@ export class ExistingMachines {
         await run("docker", ["kill", this.container(number)]);
     }
 
-    /** Starts one again that was killed, and waits until all its services have had their start. */
+    /** Restarts a killed machine and waits until systemd has finished booting. */
     async boot(number: number): Promise<void> {
         await run("docker", ["start", this.container(number)]);
         await run("docker", ["exec", this.container(number), "timeout", "120", "bash", "-c", untilItHasStarted]);
@@ -106,20 +106,19 @@ export class ExistingMachines {
     }
 }
 
-/** A container that no stack has made, as platform local makes its own. */
+/** A container like those of platform local, but created outside any stack. */
 export interface ContainerMachine {
     readonly name: string;
-    /** Name of its network, and the beginning of the container's. */
+    /** The name of its network, and the prefix of the container's name. */
     readonly cluster: string;
     readonly address: string;
     readonly ipv6Address?: string;
     /** Its private host key. */
     readonly hostKey: string;
-    /** The public key that opens it. */
+    /** The public key authorized for SSH login. */
     readonly authorizedKey: string;
 }
 
-/** Makes a machine, or takes it away. */
 export async function containerMachine(
     action: "create" | "delete",
     { name, cluster, address, ipv6Address = "", hostKey, authorizedKey }: ContainerMachine,

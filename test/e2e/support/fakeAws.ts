@@ -3,10 +3,10 @@ import { createServer, type IncomingMessage, type Server } from "node:http";
 import { text as readAll } from "node:stream/consumers";
 import { pause } from "./command";
 
-/** What a machine is allowed to do with the parameter, by the role of its instance. */
+/** The action on the SSM parameter that an instance's role allows. */
 export type Allowed = "GetParameter" | "PutParameter";
 
-/** An instance: a machine of this address, whose role may do one thing. */
+/** An EC2 instance, identified by its source address, whose role allows one action. */
 export interface Instance {
     readonly id: string;
     readonly address: string;
@@ -18,15 +18,15 @@ const secretKey = "fake/secret+key";
 const session = "fake-session";
 
 /**
- * The instance metadata service, the Parameter Store and one auto scaling group, for machines on one network. It checks what
- * AWS checks.
+ * Fakes the instance metadata service, Parameter Store and one auto scaling group for machines on one network. Checks
+ * session tokens, signatures and permissions as AWS does.
  */
 export class FakeAws {
     /** Versions of the one parameter, the newest last. */
     readonly values: string[] = [];
     /** Ids of the instances that have completed their launch. */
     readonly launched: string[] = [];
-    /** What was asked for and refused, in words. */
+    /** Each rejected request, with the reason. */
     readonly refusals: string[] = [];
     private readonly instances: Instance[] = [];
     private readonly server: Server;
@@ -46,7 +46,7 @@ export class FakeAws {
         });
     }
 
-    /** Starts it on an address of this computer; gives the lines of /etc/environment that lead a machine to it. */
+    /** Listens on a local address. Returns the /etc/environment lines that point a machine to it. */
     async listen(address: string): Promise<string> {
         await new Promise<void>((resolve, reject) => {
             this.server.once("error", reject).listen(0, address, resolve);
@@ -93,7 +93,7 @@ export class FakeAws {
         return service === "ssm" ? this.parameterStore(instance, request, text) : this.autoScaling(instance, text);
     }
 
-    /** As the Query API of the service has it: a form, each action of which is completed once. */
+    /** The Auto Scaling Query API: requests are form-encoded, and a lifecycle action can be completed only once. */
     private autoScaling({ id }: Instance, text: string): [number, string] {
         const expected = {
             Action: "CompleteLifecycleAction",
@@ -115,7 +115,7 @@ export class FakeAws {
 
     private parameterStore({ allowed }: Instance, request: IncomingMessage, text: string): [number, string] {
         const action = String(request.headers["x-amz-target"]).replace("AmazonSSM.", "");
-        // As the API of the service has it.
+        // SSM requests are JSON objects.
         const call = JSON.parse(text) as Record<string, unknown>;
         if (action !== allowed || call["Name"] !== this.parameter) {
             return [
@@ -167,7 +167,7 @@ function accessKey({ id }: Instance): string {
     return `ASIA${id.replace(/\W/g, "").toUpperCase()}`;
 }
 
-/** What is wrong with a request by AWS' Signature Version 4; nothing when it is right. */
+/** Verifies a request's AWS Signature Version 4. Returns the error, or undefined if it is valid. */
 function signatureProblem(
     request: IncomingMessage,
     text: string,

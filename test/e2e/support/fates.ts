@@ -1,29 +1,29 @@
 import type { Happening } from "../../../cli/review/happenings";
 import type { Step } from "./events";
 
-/** What becomes of a machine in an update, as "control-plane-1 changes". */
+/** What happens to a machine in an update, as in "control-plane-1 changes". */
 type Fate = "changes" | "is new" | "is replaced" | "leaves";
 
-/** What an operation on its step `join` says of a machine. */
+/** The fate implied by each operation on a machine's `join` step. */
 const fates: Readonly<Record<string, Fate>> = {
     create: "is new",
     "create-replacement": "is replaced",
     delete: "leaves",
 };
 
-/** What a review says becomes of each machine: a list for those of which one follows the other, else a sorted one. */
+/** The fates that a review predicts, in groups. Sequential groups keep their order; the others are sorted. */
 export function fatesSaid(happens: readonly Happening[]): string[][] {
     return groupsOf(happens).map(({ nodes, what }) => nodes.map((node) => `${node} ${fateSaid(what)}`));
 }
 
-/** What became of each machine in an update, in the order in which they were done, cut as the review's lists are. */
+/** The actual fates in an update, in order of completion and grouped like those of the review. */
 export function fatesIn(
     steps: readonly Step[],
     happens: readonly Happening[],
     reported?: readonly string[],
 ): string[][] {
     const ofMachines = steps.filter(({ type }) => type.startsWith("command:"));
-    // With a stand-in plugin no rollout runs or reports its workers, so it counts for those that the review names.
+    // With a fake plugin the rollout reports no workers, so assume that it covers those named in the review.
     const rollout = ofMachines.filter(({ name }) => name === "worker-rollout");
     const rolledOut =
         reported ??
@@ -51,7 +51,7 @@ interface Group {
     readonly inTurn: boolean;
 }
 
-/** Each machine where it is named first. */
+/** Groups machines by the review entry that first names them. */
 function groupsOf(happens: readonly Happening[]): Group[] {
     const known = new Set<string>();
     return happens.flatMap(({ nodes, what }) => {
@@ -74,19 +74,19 @@ function fateSaid(what: string): Fate {
     return /\bleaves\b/.test(what) ? "leaves" : "changes";
 }
 
-/** By its step `join`, which runs once on a machine. An update of it runs nothing. */
+/** Derives the fate from the `join` step, which runs once per machine. Updating that step runs nothing. */
 function fateIn(steps: readonly Step[]): Fate {
     const [fate = "changes"] = steps.filter(({ name }) => name.endsWith("-join")).flatMap(({ op }) => fates[op] ?? []);
     return fate;
 }
 
-/** When the last of its steps had ended; what is deleted after a replacement does not count. */
+/** The sequence number at which the last step finished, ignoring deletions after a replacement. */
 function endOf(steps: readonly Step[]): number {
     const made = steps.filter(({ op }) => !op.startsWith("delete"));
     return Math.max(...(made.length === 0 ? steps : made).map(({ ended }) => ended ?? Infinity));
 }
 
-/** The machine that a step is about: machines-worker-1 and worker-1-join are about worker-1. */
+/** Returns the machine that a step belongs to: worker-1 for both machines-worker-1 and worker-1-join. */
 function machineOf(step: string): string | undefined {
     return /load-balancer|(?:control-plane|worker|etcd)-\d+/.exec(step)?.[0];
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { LocalCluster } from "./cluster";
 
-/** How etcd holds the cluster's Secrets: the names of the keys, and "plain". */
+/** The names of the keys that encrypt Secrets in etcd, plus "plain" if any Secret is unencrypted. */
 export async function keysInEtcd(cluster: LocalCluster): Promise<string[]> {
     const script =
         "set -a; . /usr/local/lib/pulumi-kubeadm/etcd-snapshot.conf; etcdctl get --prefix /registry/secrets/ --write-out json";
@@ -14,7 +14,7 @@ export async function keysInEtcd(cluster: LocalCluster): Promise<string[]> {
     return [...new Set(keys.map((key) => key ?? "plain"))].sort();
 }
 
-/** Asserts what `hardened` promises of a cluster, once for each cluster. */
+/** Asserts the guarantees of `hardened`. Call it only once per cluster. */
 export async function hardeningHolds(cluster: LocalCluster): Promise<void> {
     const pod = ["run", "tried", "--image", "none", "--dry-run=server"];
     await cluster.kubectl(["create", "secret", "generic", "audited", "--from-literal", "field-of-audited=text"]);
@@ -30,6 +30,6 @@ export async function hardeningHolds(cluster: LocalCluster): Promise<void> {
     );
     assert.match(logs.join(""), /"verb":"create".*"resource":"secrets"/);
     assert.doesNotMatch(logs.join(""), /field-of-audited/);
-    // By an exec, for which the API server verifies a kubelet.
+    // This uses kubectl exec, for which the API server must verify the kubelet's certificate.
     assert.equal((await cluster.etcdMembers()).length, controlPlanes.length);
 }

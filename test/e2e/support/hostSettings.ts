@@ -8,7 +8,7 @@ import { type LocalCluster, project, type Settings } from "./cluster";
 import { lines } from "./command";
 import type { ExistingMachines } from "./existingMachines";
 
-/** What containers need instead of machines. */
+/** Settings needed when the hosts are containers. */
 export const containerSettings: Settings = {
     mirror: "file:///opt/mirror",
     allowCgroupV1: true,
@@ -16,17 +16,17 @@ export const containerSettings: Settings = {
     kubeProxy: kubeProxyInContainer,
 };
 
-/** What a person does with a secret, and what the stack's file then has of it. */
+/** Sets a secret with `pulumi config set --secret`, and returns its encrypted value from the stack file. */
 export async function encrypted(of: LocalCluster, secret: string, key = "hostsKey"): Promise<unknown> {
     await of.cli(["pulumi", "config", "set", "--secret", key], secret).succeeds();
-    // What YAML gives has no type of its own.
+    // Parsed YAML is untyped.
     const { config } = parse(readFileSync(join(project, `Pulumi.${of.stack}.yaml`), "utf8")) as {
         config: Record<string, unknown>;
     };
     return config[`pulumi-kubeadm:${key}`];
 }
 
-/** Asserts that a machine has nothing of the cluster any more. */
+/** Asserts that nothing of the cluster remains on a machine. */
 export async function isClear(machines: Pick<ExistingMachines, "on">, number: number): Promise<void> {
     const left = await machines.on(
         number,

@@ -10,19 +10,19 @@ export interface Token {
 }
 
 export interface ImpostorArgs {
-    /** IP address of this computer that machines reach. */
+    /** A local IP address that the machines can reach. */
     readonly listensOn: string;
-    /** IP address that the joining node believes to talk to. */
+    /** The IP address that the joining node thinks it is connecting to. */
     readonly endpoint: string;
     /** A self-signed certificate and its key, both PEM. */
     readonly identity: { readonly cert: string; readonly key: string };
-    /** Asked at each request. */
+    /** Called for each request. */
     readonly token: () => Promise<Token>;
 }
 
 /**
- * What answers in the place of a cluster's endpoint: a server with a CA of its own that even knows the joining node's
- * token, so that nothing but the pinned CA can give it away.
+ * Impersonates a cluster's endpoint. It has its own CA but knows the joining node's token, so only CA pinning can
+ * detect it.
  */
 export class Impostor {
     private constructor(
@@ -38,7 +38,7 @@ export class Impostor {
             });
         });
         await new Promise<void>((resolve, reject) => server.once("error", reject).listen(0, listensOn, resolve));
-        // A server that listens on a port has an address of this form.
+        // A TCP server always returns an AddressInfo.
         return new Impostor(server, (server.address() as AddressInfo).port);
     }
 
@@ -48,7 +48,7 @@ export class Impostor {
     }
 }
 
-/** The object that a joining node asks for first, signed with its token. */
+/** The cluster-info ConfigMap that a joining node requests first, signed with its token. */
 function clusterInfo(endpoint: string, certificate: string, { id, secret }: Token): unknown {
     const kubeconfig = stringify({
         apiVersion: "v1",

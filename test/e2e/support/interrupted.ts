@@ -3,15 +3,15 @@ import type { EngineRun, LocalCluster } from "./cluster";
 import { pause, waitFor } from "./command";
 import { killTree } from "./processes";
 
-/** A step that has begun, as "op name" or "rollout WORKER", and for how many milliseconds. */
+/** A point in an update: a step ("op name" or "rollout WORKER") and the milliseconds since it began. */
 export type Moment = readonly [string, number];
 
-/** An update, with flags, whose engine is killed at a moment. */
+/** Starts an update and kills its engine at `moment`. */
 export async function killedAt(cluster: LocalCluster, moment: Moment, ...flags: readonly string[]): Promise<void> {
     await killed(cluster, moment, () => Promise.resolve(), ...flags);
 }
 
-/** The same, with something done right before. */
+/** Like `killedAt`, but runs `doFirst` just before the kill. */
 export async function killed(
     cluster: LocalCluster,
     [step, milliseconds]: Moment,
@@ -27,7 +27,7 @@ export async function killed(
     await update.fails();
 }
 
-/** Waits until an update is at a moment, or over. */
+/** Waits until an update reaches the given moment or finishes. */
 export async function isAt(update: EngineRun, [step, milliseconds]: Moment): Promise<void> {
     const begun = (): string[] => [
         ...update.events.steps().map(({ op, name }) => `${op} ${name}`),

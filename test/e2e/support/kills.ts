@@ -3,12 +3,12 @@ import type { LocalCluster, Settings } from "./cluster";
 import { run } from "./command";
 import { isAt, killedAt, type Moment } from "./interrupted";
 
-/** A change that any engine may die in. */
+/** A change during which the engine is killed. */
 export interface KilledChange {
     /** Settings to apply first, in addition to the cluster's initial ones. */
     readonly before?: Settings;
     readonly change: Settings;
-    /** When its engine is killed; those that weigh most come first. */
+    /** When to kill the engine, most important first. */
     readonly moments: readonly Moment[];
 }
 
@@ -22,7 +22,7 @@ if (wanted !== "0" && (to === undefined || Number(from) < 1 || Number(from) > Nu
 /** How often a scenario without a list of moments repeats its kill. */
 export const killCount = process.env["E2E_KILLS"] === undefined ? 1 : Number(to) - Number(from) + 1;
 
-/** One test for each moment: the engine is killed then, and the next update brings the change while the API answers. */
+/** Defines one test per moment: the engine is killed, the next update completes the change, and the API stays up. */
 export function survivesKills(
     cluster: LocalCluster,
     { before: settings, change, moments }: KilledChange,
@@ -31,7 +31,7 @@ export function survivesKills(
     beforeEach(() => cluster.reset(settings));
 
     for (const [step, milliseconds] of moments.slice(Number(from) - 1, Number(to))) {
-        it(`comes with the next up when the engine was killed ${milliseconds} ms into ${step}`, async () => {
+        it(`is completed by the next up when the engine was killed ${milliseconds} ms into ${step}`, async () => {
             await underTraffic(cluster.api, 5, async () => {
                 cluster.configure(change);
                 await killedAt(cluster, [step, milliseconds]);
@@ -44,15 +44,15 @@ export function survivesKills(
     }
 }
 
-/** A change in which a machine is lost for good. */
+/** A change during which a machine is permanently lost. */
 export interface LossyChange extends Omit<KilledChange, "moments"> {
     readonly machine: string;
     readonly moment: Moment;
-    /** What the next update is told about the machine. */
+    /** Flags that tell the next update about the lost machine. */
     readonly flags: readonly string[];
 }
 
-/** A test in which the machine is lost at that moment, and the next update brings the change while the API answers. */
+/** Defines a test: the machine is lost at `moment`, the next update completes the change, and the API stays up. */
 export function survivesLoss(
     cluster: LocalCluster,
     { before: settings, change, machine, moment, flags }: LossyChange,
@@ -60,7 +60,7 @@ export function survivesLoss(
 ): void {
     before(() => cluster.reset(settings));
 
-    it("is got over by the next up, and the API answers all the time", async () => {
+    it("recovers with the next up, and the API stays available", async () => {
         await underTraffic(cluster.api, 5, async () => {
             cluster.configure(change);
             const update = cluster.start();

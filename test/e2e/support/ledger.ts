@@ -4,7 +4,7 @@ import { pause } from "./command";
 const object = "/api/v1/namespaces/default/configmaps/ledger";
 const pauseMilliseconds = 100;
 
-/** A number in the cluster that is counted up, one write after another, as long as it runs. */
+/** Detects lost writes by incrementing a counter in a ConfigMap, one write at a time, until stopped. */
 export class Ledger {
     private isRunning = true;
     private attempted = 0;
@@ -20,19 +20,19 @@ export class Ledger {
         this.ended = this.count();
     }
 
-    /** Goes on from what an earlier ledger left. */
+    /** Continues from the value that an earlier ledger left. */
     static async start(api: ApiClient): Promise<Ledger> {
         const before = await api.get(object).then(numberIn, () => 0);
         await api.apply(object, configMap(before));
         return new Ledger(api.keptAlive(), before);
     }
 
-    /** Stops counting; throws when the cluster holds another number than was acknowledged. */
+    /** Stops counting. Throws if the stored number differs from the last acknowledged one. */
     async stop(): Promise<void> {
         this.isRunning = false;
         await this.ended;
         const found = numberIn(await this.api.get(object));
-        // A write without an answer may have been taken all the same.
+        // An unacknowledged write may still have been committed.
         if (found !== this.acknowledged && found !== this.attempted) {
             throw new Error(`the cluster acknowledged ${this.acknowledged} and holds ${found}`);
         }
@@ -45,7 +45,7 @@ export class Ledger {
                 const answered = numberIn(await this.api.apply(object, configMap(this.attempted)));
                 this.acknowledged = answered;
             } catch {
-                // The next turn writes the same number again.
+                // The next iteration retries the same number.
             }
             await pause(pauseMilliseconds);
         }
@@ -57,6 +57,6 @@ function configMap(number: number): unknown {
 }
 
 function numberIn(text: string): number {
-    // The form of the object above.
+    // The shape that `configMap` returns.
     return Number((JSON.parse(text) as { data: { number: string } }).data.number);
 }

@@ -4,7 +4,7 @@ import { connect } from "node:net";
 import type { LocalCluster } from "./cluster";
 import { pause } from "./command";
 
-/** Which of two local load balancers has the address of the API; fails unless exactly one has. */
+/** Returns which of the two local load balancers holds the API's virtual IP. Fails unless exactly one does. */
 export async function holderOfAddress(cluster: LocalCluster): Promise<string> {
     const holders = await Promise.all(
         ["load-balancer", "load-balancer-2"].map(async (machine) =>
@@ -16,7 +16,7 @@ export async function holderOfAddress(cluster: LocalCluster): Promise<string> {
     return one;
 }
 
-/** Waits, to a tenth of a second, until a machine takes connections at the address of the API. */
+/** Polls every 100 ms until the API's address accepts connections. */
 export async function addressIsTaken(cluster: LocalCluster): Promise<void> {
     const { hostname, port } = new URL(cluster.api.server);
     for (let attempt = 0; attempt < 300; attempt++) {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Runs a command with the processor time that a cluster under test and its clients leave: elsewhere the engine has a computer
-# of its own. Linux divides that time among sessions and cgroups first, so with `nice` alone the command would still get as
-# much as all machines together. Hence a session of its own, to which Ctrl-C is passed on.
+# Runs a command at low CPU priority, so that it does not starve the test cluster and its clients; in production the
+# engine runs on a separate computer. Linux divides CPU time among sessions and cgroups first, so with `nice` alone the
+# command would still get as much as all machines together. So it runs in its own session, and Ctrl-C is forwarded.
 set -o errexit -o nounset
 
 # shellcheck disable=SC2016 # Expanded in the session.

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { S3Login } from "../../../config/values/s3";
 import { run, waitFor } from "./command";
 
-/** An S3 server with a CA of its own, which checks signatures and policies. Takes `minio` and `mc` on PATH. */
+/** An S3 server with its own CA, which checks signatures and policies. Requires `minio` and `mc` on PATH. */
 export class Minio {
     readonly endpoint: string;
     private readonly folder = mkdtempSync(join(tmpdir(), "minio-"));
@@ -30,7 +30,7 @@ export class Minio {
         };
     }
 
-    /** Starts it with the bucket `backups`, which has Object Lock. Gives the certificate to trust. */
+    /** Starts the server and creates the bucket `backups` with Object Lock. Returns the certificate to trust. */
     async create(): Promise<string> {
         const request = `req -x509 -newkey rsa:2048 -nodes -subj /CN=s3 -addext subjectAltName=IP:${this.address}`;
         await run("openssl", `${request} -keyout private.key -out public.crt`.split(" "), { folder: this.folder });
@@ -58,7 +58,7 @@ export class Minio {
         rmSync(this.folder, { recursive: true });
     }
 
-    /** A login that may do this in the bucket, and nothing else. */
+    /** Creates credentials that allow only these actions on the bucket. */
     async login(name: string, ...Action: readonly string[]): Promise<S3Login> {
         const secretAccessKey = `a/+${randomBytes(16).toString("hex")}`;
         const Statement = [{ Effect: "Allow", Action, Resource: ["arn:aws:s3:::backups", "arn:aws:s3:::backups/*"] }];
@@ -69,7 +69,7 @@ export class Minio {
         return { accessKeyId: name, secretAccessKey };
     }
 
-    /** MinIO's client, to which the server is `s3`. */
+    /** Runs the MinIO client, with the alias `s3` for this server. */
     mc(...args: readonly string[]): Promise<string> {
         return run("mc", args, { environment: this.environment, folder: this.folder });
     }

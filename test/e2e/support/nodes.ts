@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { LocalCluster } from "./cluster";
 
-/** Asserts that these are the control planes, each with a member of etcd and no other member. */
+/** Asserts that exactly these control planes are Ready, and that they are the only etcd members. */
 export async function controlPlanesAre(cluster: LocalCluster, numbers: readonly number[]): Promise<void> {
     const names = numbers.map((number) => `control-plane-${number}`);
     assert.deepEqual(
@@ -14,7 +14,7 @@ export async function controlPlanesAre(cluster: LocalCluster, numbers: readonly 
     );
 }
 
-/** What tells the machine of a node from any other. */
+/** Returns the unique identity of a node's machine. */
 export async function machineOf(cluster: LocalCluster, node: string): Promise<string> {
     const path = String.raw`jsonpath={.metadata.annotations.pulumi-kubeadm/machine}`;
     return cluster.kubectl(["get", "node", node, "--output", path]);

@@ -8,7 +8,7 @@ import { kubeletInContainer, kubeProxyInContainer } from "../../../components/pl
 import type { AdoptionSite } from "./adoptionSite";
 import { controlPlanes } from "./clusters";
 
-/** The host name of each machine, which kubeadm takes as the name of its Node. */
+/** The host name of each machine, which kubeadm uses as the Node name. */
 export const plainNames = {
     "control-plane-1": "ash",
     "control-plane-2": "birch",

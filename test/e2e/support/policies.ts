@@ -6,7 +6,7 @@ import { asks } from "./workload";
 const ports = [8080, 8081] as const;
 const server = "server";
 
-/** Pods that call the server: on its node and on another one, with a label that some policies allow, and elsewhere. */
+/** Client pods. They vary by node ("near" is the server's), by role label and by namespace. */
 const clients = {
     "friend-near": { namespace: "policies", role: "friend", isNear: true },
     "friend-far": { namespace: "policies", role: "friend", isNear: false },
@@ -23,7 +23,7 @@ const ofServer = { podSelector: { matchLabels: { role: server } } };
 interface Case {
     readonly title: string;
     readonly spec: unknown;
-    /** Who reaches the first and the second port. */
+    /** The clients that can reach the first and the second port. */
     readonly reaches: readonly [readonly Client[], readonly Client[]];
 }
 
@@ -62,7 +62,7 @@ const cases: readonly Case[] = [
     },
 ];
 
-/** Asserts that policies of each kind hold for a server on one node and clients on it and on another one. */
+/** Asserts that each kind of NetworkPolicy is enforced for a server on node `near` and clients on both nodes. */
 export async function policiesHold(cluster: LocalCluster, near: string, far: string): Promise<void> {
     const image = await cluster.imageWithShell();
     const made = {
@@ -94,12 +94,12 @@ export async function policiesHold(cluster: LocalCluster, near: string, far: str
             await reach(cluster, address, reaches, title);
         }
     } finally {
-        // It waits: ending them is work for the cluster, which the next test would measure.
+        // Wait for the deletion, or its load would skew the next test's measurements.
         await cluster.kubectl(["delete", "namespace", "policies", "policies-next"]);
     }
 }
 
-/** Waits until exactly these reach the server, and asserts that it stays so. */
+/** Waits until exactly the expected clients reach the server, then checks once more. */
 async function reach(cluster: LocalCluster, address: string, expected: Case["reaches"], title: string): Promise<void> {
     const seen = (): Promise<Client[][]> => Promise.all(ports.map((port) => reaching(cluster, `${address} ${port}`)));
     await waitFor(`the policy to hold: ${title}`, 60, async () => {

@@ -1,12 +1,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 
 const intervalMilliseconds = 100;
-/** A process is read in so many intervals, and then once in as many: all machines together have hundreds that stay. */
+/** A process is read on each of its first `looks` ticks, then every `looks` ticks, because hundreds are long-lived. */
 const looks = 20;
 
-/** The command lines of all processes of this computer, those in the machines included, while it runs. */
+/** Samples the command lines of all host processes, including those in the machines, until stopped. */
 export class CommandLines {
-    /** All so far, each once. */
     readonly seen = new Set<string>();
     private readonly timer: NodeJS.Timeout;
 
@@ -25,7 +24,7 @@ export class CommandLines {
     }
 }
 
-/** Kills a process and all that it started, at once and for good. */
+/** Sends SIGKILL to a process and all its descendants. */
 export function killTree(root: number): void {
     const parents = new Map(pids().map((pid) => [pid, parentOf(pid)]));
     const tree = [root];
@@ -36,12 +35,12 @@ export function killTree(root: number): void {
         try {
             process.kill(pid, "SIGKILL");
         } catch {
-            // It ended by itself.
+            // It has already exited.
         }
     }
 }
 
-/** Processes whose environment holds this setting. */
+/** "pid command" of the processes whose environment contains this NAME=value. */
 export function processesWith(setting: string): string[] {
     return pids()
         .filter((pid) => fileOf(pid, "environ").split("\0").includes(setting))
@@ -53,12 +52,12 @@ function pids(): number[] {
 }
 
 function parentOf(pid: number): number {
-    // The name, in brackets, may hold anything.
+    // The name in parentheses may contain any character.
     const [, , parent] = fileOf(pid, "stat").replace(/^.*\)/s, ")").split(" ");
     return Number(parent);
 }
 
-/** A file of a process; nothing when that has ended. */
+/** Reads /proc/PID/NAME. Returns "" if the process has exited. */
 function fileOf(pid: number, name: string): string {
     try {
         return readFileSync(`/proc/${pid}/${name}`, "utf8");

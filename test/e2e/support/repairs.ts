@@ -3,10 +3,10 @@ import type { Status } from "../../../cli/commands/status/status";
 import type { LocalCluster } from "./cluster";
 import { waitFor } from "./command";
 
-/** A running cluster, of the program or of a component. */
+/** A running cluster, created by this program or by the component in a user's program. */
 export type Operated = Pick<LocalCluster, "cli" | "onMachine">;
 
-/** A way to break a cluster, and how `status` names it. */
+/** A way to break a cluster, and how `status` reports it. */
 export interface Damage {
     /** Bash, in which `k` is kubectl for kube-system and `etcd` is etcdctl. */
     readonly script: string;
@@ -23,7 +23,7 @@ export function shell(cluster: Operated, script: string, on = "control-plane-1")
     return cluster.onMachine(on, `${shortcuts}\n${script}`);
 }
 
-/** Causes the damage, waits until `status` names all of it, and returns those findings. */
+/** Causes the damage, waits until `status` reports all of it, and returns those findings. */
 export async function inflict(cluster: Operated, damages: readonly Damage[]): Promise<Status["findings"]> {
     for (const { script, on } of damages) {
         await shell(cluster, script, on);

@@ -2,12 +2,12 @@ import type { Happening } from "../../../cli/review/happenings";
 import type { LocalCluster } from "./cluster";
 
 /**
- * Programs that a review says restart. The controller manager and the scheduler are not here: they also end by themselves when
- * the API server that they ask does.
+ * Programs whose restarts a review predicts. Excludes the controller manager and the scheduler, which also exit on
+ * their own when their API server stops.
  */
 const programs = ["kube-apiserver", "etcd", "kubelet", "containerd", "kube-proxy", "haproxy"];
 
-/** By "machine id", the process id of each program: a machine that comes in the place of another one has another id. */
+/** The PID of each program, keyed by "name machine-id" so that a replacement machine has a different key. */
 export type Running = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 export async function running(cluster: LocalCluster): Promise<Running> {
@@ -21,7 +21,7 @@ export async function running(cluster: LocalCluster): Promise<Running> {
     return new Map(await Promise.all(machines));
 }
 
-/** "machine program" of each program that is another process than before, on machines that were there, sorted. */
+/** Sorted "machine program" of each program whose PID changed. Ignores new and replaced machines. */
 export function restarted(before: Running, after: Running): string[] {
     return [...after]
         .flatMap(([machine, pids]) =>
@@ -32,7 +32,7 @@ export function restarted(before: Running, after: Running): string[] {
         .sort();
 }
 
-/** The same as a review says it. */
+/** The restarts that a review predicts, in the format of `restarted`. */
 export function restartsSaid(happens: readonly Happening[]): string[] {
     const said = happens
         .filter(({ what }) => /\b(restarts?|reloads)\b/.test(what))

@@ -3,7 +3,7 @@ import type { ApiClient } from "./apiClient";
 import type { LocalCluster } from "./cluster";
 import { pause, run, waitFor } from "./command";
 
-/** Where machines keep theirs. */
+/** Where machines store their etcd snapshots. */
 export const snapshots = "/var/lib/pulumi-kubeadm/etcd-snapshots";
 const configMaps = "/api/v1/namespaces/default/configmaps";
 
@@ -11,24 +11,24 @@ export async function write({ api }: LocalCluster, name: string): Promise<void> 
     await api.apply(`${configMaps}/${name}`, { apiVersion: "v1", kind: "ConfigMap", metadata: { name } });
 }
 
-/** What was written and is there. */
+/** The names of the test ConfigMaps that currently exist. */
 export async function dataOf(api: ApiClient): Promise<string[]> {
-    // A list as the API gives it.
+    // A ConfigMapList.
     const { items } = JSON.parse(await api.get(configMaps)) as { items: readonly { metadata: { name: string } }[] };
     const names = items.map(({ metadata }) => metadata.name);
     return names.filter((name) => name !== "kube-root-ca.crt").sort();
 }
 
-/** For good: with their disks. */
+/** Deletes the machines and their disks. */
 export async function lose(cluster: LocalCluster, ...machines: readonly string[]): Promise<void> {
     await run("docker", ["rm", "--force", "--volumes", ...machines.map((machine) => cluster.container(machine))]);
 }
 
-/** Loses machines without which etcd has no quorum, just after something was written. */
+/** Writes the ConfigMap "last", deletes the machines, and waits until the API fails for lack of etcd quorum. */
 export async function loseQuorum(cluster: LocalCluster, ...machines: readonly string[]): Promise<void> {
     const { api } = cluster;
     await write(cluster, "last");
-    // Until the members that are not the leader know that it is written.
+    // Let the followers learn that the write is committed.
     await pause(2000);
     await lose(cluster, ...machines);
     await waitFor("the API to be lost", 120, () =>
@@ -39,7 +39,7 @@ export async function loseQuorum(cluster: LocalCluster, ...machines: readonly st
     );
 }
 
-/** Edits the stack and runs the update, and asserts that it makes what the preview said. */
+/** Sets `restoreFrom`, runs the update, and asserts that its steps match the preview. */
 export async function restore(cluster: LocalCluster, restoreFrom: string): Promise<void> {
     const began = Date.now();
     cluster.configure({ restoreFrom });

@@ -1,12 +1,12 @@
 const signature = ["4dabf18193072939515e22adb298388d", "1b47061264138c4ac30d75fd1eb44270"] as const;
 const shortestSecret = 16;
 
-/** Texts by which each secret of a deployment can be found, in whatever form: as it is, in one line, or as base64. */
+/** Search strings that detect each secret of a deployment: verbatim, by one of its lines, or in base64. */
 export function needlesOf(deployment: unknown): string[] {
     return [...new Set(secretTexts(deployment).flatMap(needles))];
 }
 
-/** The needles that a text holds, cut short so that a report does not spread them. */
+/** The needles found in a text, truncated so that a test report does not leak them. */
 export function found(text: string, wanted: readonly string[]): string[] {
     return wanted
         .filter((needle) => text.includes(needle))
@@ -36,7 +36,7 @@ function isPublic(key: string): boolean {
     return ["host", "hostKey", "user", "triggers"].includes(key);
 }
 
-/** A script or a kubeconfig is secret for the keys in it; a value of one line for itself. */
+/** Search strings for one secret: parts of the private keys in a script or kubeconfig, or a whole one-line value. */
 export function needles(text: string): string[] {
     const keys = [...text.matchAll(/-----BEGIN [A-Z ]*PRIVATE KEY-----\n([\s\S]*?)\n-----END/g)];
     const encoded = [...text.matchAll(/client-key-data: *(\S+)/g)].map(([, data]) => middle(data ?? ""));

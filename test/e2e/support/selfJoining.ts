@@ -17,7 +17,7 @@ export const pool = {
     hook: "joined",
 };
 
-/** Its user data for a cluster that runs, compressed and in base64. */
+/** The pool's user data for a running cluster, compressed and base64-encoded. */
 export async function userDataFor(cluster: LocalCluster): Promise<string> {
     const endpoint = String(await cluster.output("controlPlaneEndpoint"));
     const caCertificate = String(await cluster.output("caCertificate"));
@@ -30,7 +30,7 @@ export async function userDataFor(cluster: LocalCluster): Promise<string> {
     return valueOf(userDataOf(pool, context));
 }
 
-/** A script by which the first control plane hands tokens over, with these lines of /etc/environment. */
+/** A script that writes `environment` to /etc/environment and makes control-plane-1 publish join tokens. */
 export function handOverTokens(environment: string): string {
     const values = { NODE: "control-plane-1", JOIN_TOKEN: joinTokenProgram("control-plane-1", pool.parameter) };
     return `cat >/etc/environment <<'END'\n${environment}END\n${programScript("install-join-token").render(values)}`;

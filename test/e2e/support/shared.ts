@@ -11,7 +11,7 @@ export const cluster = localCluster("e2e", 240, {
 /** The names of its nodes. */
 export const nodes = ["control-plane-1", "control-plane-2", "control-plane-3", "worker-1", "worker-2"];
 
-/** What could be read with `ps` while the tests ran. */
+/** The command lines visible to `ps` during the tests. */
 export const commandLines = new CommandLines();
 
 after(() => {

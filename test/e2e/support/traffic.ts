@@ -4,29 +4,28 @@ import type { ApiClient } from "./apiClient";
 import { cacheFolder } from "./cacheFolder";
 import { Disk } from "./disk";
 
-/** What became of the calls of one kind. */
+/** The results of either the reads or the writes. */
 export interface Answers {
     readonly calls: number;
     readonly failed: number;
-    /** Longest time without an answer. */
+    /** The longest time without a successful response. */
     readonly longestGapSeconds: number;
-    /** In words: how long that was, when it began, and for how much of it the disk stood still. */
+    /** Describes that gap: its length, its start, and how much of it the disk was stalled. */
     readonly longestGap: string;
     /** How often calls failed for each reason. */
     readonly reasons: Readonly<Record<string, number>>;
 }
 
-/** What became of all calls. */
 export interface AllAnswers {
     readonly reads: Answers;
     readonly writes: Answers;
 }
 
 const intervalMilliseconds = 100;
-/** As many as may be written at a time: a write that waits for another of its object would be the test's own doing. */
+/** One object per write that can be in flight, so that the test's writes do not block each other. */
 const objects = 20;
 
-/** Ten reads and ten writes a second, as long as it runs. */
+/** Sends ten reads and ten writes per second until stopped. */
 export class Traffic {
     private readonly reads = new Counter();
     private readonly writes = new Counter();
@@ -70,7 +69,7 @@ function pathOf(name: string): string {
     return `/api/v1/namespaces/default/configmaps/${name}`;
 }
 
-/** Asserts that there was always an answer within a time. Returns a line for the report. */
+/** Asserts that every gap between successful responses was shorter than `seconds`. Returns a summary line. */
 export function answeredWithin(seconds: number, { reads, writes }: AllAnswers): string {
     const words = `reads ${inWords(reads)}; writes ${inWords(writes)}`;
     assert.ok(Math.max(reads.longestGapSeconds, writes.longestGapSeconds) < seconds, words);
@@ -129,7 +128,7 @@ class Counter {
     }
 }
 
-/** ECONNREFUSED, or the words of what the API server answered. */
+/** An error code such as ECONNREFUSED, or else the error message. */
 function reasonOf(error: unknown): string {
     const { code, message } = error as NodeJS.ErrnoException;
     return code ?? message;

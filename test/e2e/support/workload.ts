@@ -6,7 +6,7 @@ import { lengthOf } from "../../support/spans";
 import type { LocalCluster } from "./cluster";
 import { pause, waitFor } from "./command";
 
-/** What applications in the cluster do all the time. */
+/** The kinds of request that the workload sends continuously. */
 export const uses = ["dns", "service", "nodePort"] as const;
 
 export type Use = (typeof uses)[number];
@@ -20,12 +20,12 @@ const port = 8080;
 const limitSeconds = 1;
 const callsPerSecond = 5;
 
-/** A line of a shell that is true when a web server answers at a place, an address and a port. A static busybox has no wget that works. */
+/** A shell command that succeeds if the web server at "ADDRESS PORT" returns 200. Static busybox's wget is broken. */
 export function asks(place: string): string {
     return `printf 'GET / HTTP/1.0\\r\\n\\r\\n' | busybox nc -w ${limitSeconds} ${place} | busybox grep -q ' 200 '`;
 }
 
-/** Serves a page, looks a name up, and asks for that page of any node through the Service; a line for each call. */
+/** Serves a page, and keeps resolving a name and fetching the page through the Service. Logs one line per call. */
 const script = `
 busybox mkdir -p /tmp/site && echo here >/tmp/site/index.html
 busybox httpd -p ${port} -h /tmp/site
@@ -46,12 +46,12 @@ ask service call &
 wait
 `;
 
-/** Milliseconds since this computer has started, which all containers on it count alike. */
+/** The host's uptime in milliseconds, a clock that all its containers share. */
 export function now(): number {
     return uptime() * 1000;
 }
 
-/** A pod on each node that uses the cluster's DNS and a Service with pods on all nodes, and a caller from outside. */
+/** A pod on each node that calls cluster DNS and a Service backed by those pods, plus an external NodePort client. */
 export class Workload {
     private readonly fromOutside: Promise<Call>[] = [];
     private readonly timer: NodeJS.Timeout;
@@ -61,11 +61,11 @@ export class Workload {
         private readonly cluster: LocalCluster,
         url: string,
     ) {
-        // A test that fails before it stops this one must not keep the tests from ending.
+        // unref lets mocha exit if a test fails before calling `stop`.
         this.timer = setInterval(() => this.fromOutside.push(call(url)), 1000 / callsPerSecond).unref();
     }
 
-    /** Starts it on these nodes, where it does not run yet, and counts from now; the port of the last one is called from outside. */
+    /** Deploys to these nodes if needed and starts counting. The external client calls the last node's NodePort. */
     static async start(cluster: LocalCluster, nodes: readonly string[]): Promise<Workload> {
         const entrance = nodes.at(-1) ?? "";
         await cluster.kubectl(["apply", "--filename", "-"], service());
@@ -77,12 +77,12 @@ export class Workload {
         const address = await cluster.kubectl(["get", "node", entrance, "--output", addressPath]);
         const url = `http://${address}:${nodePort}`;
         await waitFor("the Service to answer", 60, async () => ((await call(url)).isAnswered ? true : undefined));
-        // Calls that began before it did have ended then.
+        // Let calls that began before the Service was ready finish.
         await pause(2000 * limitSeconds);
         return new Workload(cluster, url);
     }
 
-    /** Waits until Kubernetes has taken the pod of a node out of the Service, and gives that time. */
+    /** Waits until the Service has no ready endpoint on a node, and returns that time. */
     leaves(node: string): Promise<number> {
         const slices = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices";
         const api = this.cluster.api.keptAlive();
@@ -96,7 +96,7 @@ export class Workload {
         });
     }
 
-    /** What became of the calls from these nodes since it was started, and of those from outside. Its pods stay. */
+    /** Reports the calls since the start, from these nodes and from outside. The pods keep running. */
     async stop(nodes: readonly string[]): Promise<Record<Use, Report>> {
         clearInterval(this.timer);
         const callers = { dns: new Map<string, Call[]>(), service: new Map<string, Call[]>() };
@@ -121,7 +121,7 @@ export class Workload {
     }
 }
 
-/** Does something beside a workload on these nodes; reports its calls, and gives the number of those that failed. */
+/** Runs `work` with a workload on these nodes. Logs a summary and returns the number of failed calls. */
 export async function underWorkload(
     cluster: LocalCluster,
     nodes: readonly string[],
@@ -186,7 +186,7 @@ function pods(image: string, nodes: readonly string[]): unknown {
         image,
         command: ["/bin/busybox", "sh", "-c", script],
         env: [{ name: "NODE", valueFrom: { fieldRef: { fieldPath: "spec.nodeName" } } }],
-        // Without a request, a pod on a busy computer stands still for seconds.
+        // Without a CPU request, a pod on a busy host stalls for seconds.
         resources: { requests: { cpu: "200m" } },
         readinessProbe: { httpGet: { port }, periodSeconds: 1 },
     };

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Fakes the command that this file is installed as, from the resources of the fake AWS account: one file each, named TYPE.ID.
+# Fakes the command that this file is installed as. Each resource of the fake AWS account is a file named TYPE.ID.
 set -o errexit -o nounset
 
 # As the project's CLI, it replaces only the commands that would connect to machines.
@@ -14,7 +14,7 @@ fi
 shopt -s nullglob
 cd "$AWS_STAND_IN/account"
 
-# Each tagged resource is in one of the answers.
+# Every tagged resource appears in one of the responses.
 aws() {
   local each
   case $* in
@@ -31,7 +31,7 @@ ids() {
   echo "${@#*.}"
 }
 
-# Each instance is a node, and each group has one.
+# Each instance is a node, and each auto scaling group has one node.
 kubectl() {
   local node version nodes=(Instance.machines-{control-plane,worker}-* Group.*)
   case $* in

@@ -25,7 +25,7 @@ export interface TestRun {
     readonly ended: Promise<unknown>;
 }
 
-/** A copy of the project with the real engine, in which stand-ins are AWS and all that would talk to a machine. */
+/** A copy of the project that uses the real engine, but fakes AWS and everything that would connect to a machine. */
 export class StandInAccount {
     readonly folder = mkdtempSync(join(tmpdir(), "account-"));
     readonly project = join(this.folder, "project");
@@ -49,7 +49,7 @@ export class StandInAccount {
         writeFileSync(join(this.folder, "image"), "ami-1");
     }
 
-    /** Nothing of the user's credentials or backend is handed on. */
+    /** Runs `npm run test:aws` without the user's credentials or backend. */
     testAws(...args: readonly string[]): TestRun {
         const env = {
             PATH: [join(this.folder, "bin"), process.env["PATH"]].join(delimiter),
@@ -72,7 +72,9 @@ export class StandInAccount {
         return { pid: child.pid ?? NaN, ended: once(child, "exit").then(([code]: unknown[]) => code) };
     }
 
-    /** A run in which AWS has done what the line says, and does not answer until `release`. */
+    /**
+     * Starts a run and waits until the fake AWS has done the operation `line`. Its response is held until `release`.
+     */
     async heldAt(line: string): Promise<TestRun> {
         writeFileSync(join(this.folder, "hold"), line);
         const run = this.testAws();
@@ -88,12 +90,12 @@ export class StandInAccount {
         rmSync(join(this.folder, "held"));
     }
 
-    /** A file of the last run. */
+    /** Reads a file written by the last run. */
     ofRun(name: string): string {
         return readFileSync(join(this.project, ".state/awstest-run", name), "utf8");
     }
 
-    /** What the account has, and the project of the stack. */
+    /** Lists leftovers: resources in the account and stack files in the project. */
     left(): string[] {
         const files = ["Pulumi.awstest.yaml", ".state/awstest", ".state/awstest-run/unfinished"];
         return [

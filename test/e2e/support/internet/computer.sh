@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# A computer of a new user, with a home, a network and a Docker of its own, to which the vendors' names lead to stand-ins.
-# `computer.sh start FOLDER` is it until `end`; `computer.sh run FOLDER COMMAND...` runs something on it, and `beside` in its
-# network alone, with this computer's names. FOLDER has the names of the sites and the certificate of the CA that signed theirs.
+# Simulates a new user's computer with its own home, network and Docker, where vendor host names resolve to fakes.
+# `computer.sh start FOLDER` runs it until `end`. `computer.sh run FOLDER COMMAND...` runs a command on it; `beside`
+# does too, but keeps the host's mounts and name resolution. FOLDER holds the site names and their CA certificate.
 set -o errexit -o nounset -o pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -11,14 +11,14 @@ main() {
   case $1 in
   start) start ;;
   boot) boot ;;
-  # The first process of all that run on it.
+  # Kills PID 1 of the namespace, and with it all other processes.
   end) kill -KILL "$(<"$folder/pid")" ;;
   run) run "${@:3}" ;;
   beside) exec nsenter --target "$(<"$folder/pid")" --net --pid "${@:3}" ;;
   esac
 }
 
-# Its way out is a program, so this computer's firewall stays as it is.
+# Egress goes through slirp4netns, so the host's firewall is left unchanged.
 start() {
   local computer way_out
   unshare --net --mount --pid --fork --mount-proc --kill-child "$here/computer.sh" boot "$folder" &
@@ -36,7 +36,7 @@ boot() {
   ip link set lo up
   mkdir -p "$folder/home"
   cp ~/.npmrc "$folder/home/" 2>/dev/null || true
-  # On a loopback address Docker would take any certificate.
+  # On a loopback address Docker would accept any certificate.
   sed 's/^/10.0.2.100 /' "$folder/sites" | cat /etc/hosts - >"$folder/hosts"
   cat /etc/ssl/certs/ca-certificates.crt "$folder/ca.pem" >"$folder/trusted.pem"
   echo "nameserver 10.0.2.3" >"$folder/resolv.conf"
@@ -49,7 +49,7 @@ boot() {
   exec sleep infinity
 }
 
-# Nothing of this computer's user is set there: no other folder for the cache, no Pulumi on PATH.
+# Drops the host user's environment: no cache folder override, no Pulumi on PATH.
 run() {
   exec nsenter --target "$(<"$folder/pid")" --net --mount --pid --wd="$folder/home" env --ignore-environment HOME="$folder/home" \
     PATH="$(dirname "$(command -v node)"):/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin" \

@@ -22,7 +22,7 @@ const sites = [
 ];
 const proxy = { address: "10.0.2.100", port: 3128 };
 
-/** A new user's computer with a clone of the project, and stand-ins for the sites of all vendors. */
+/** A new user's computer with a clone of the project, and fakes of all vendor sites. */
 export class Computer {
     private readonly folder = mkdtempSync(join(tmpdir(), "new-computer-"));
     private readonly running: Command[] = [];
@@ -40,14 +40,14 @@ export class Computer {
         this.pin();
     }
 
-    /** Ends all that runs on it. */
+    /** Kills all its processes and deletes its files. */
     async end(): Promise<void> {
         await run(script, ["end", this.folder]);
         await Promise.all(this.running.map(({ finished }) => finished));
         rmSync(this.folder, { recursive: true });
     }
 
-    /** A command of the clone, as a user types it. */
+    /** Runs npm in the clone, as a user would. */
     npm(...args: string[]): Command {
         return new Command(script, ["run", this.folder, "env", "--chdir=cluster", ...this.environment, "npm", ...args]);
     }
@@ -56,12 +56,12 @@ export class Computer {
         return run(script, ["run", this.folder, ...command]);
     }
 
-    /** Gives a site a fault, or none. */
+    /** Injects a fault into a site. Without `fault`, clears it. */
     fail(site: string, fault?: Fault): void {
         writeFileSync(join(this.folder, "faults"), fault === undefined ? "" : `${site} ${fault}\n`);
     }
 
-    /** From here on no name is known, and a proxy is the only way out. */
+    /** Disables name resolution, leaving a proxy as the only egress. */
     moveBehindProxy(): void {
         const url = `http://${proxy.address}:${proxy.port}`;
         this.running.push(
@@ -76,7 +76,7 @@ export class Computer {
         this.running.push(new Command(script, ["run", this.folder, ...command]));
     }
 
-    /** What stands for a vendor's release has another checksum. */
+    /** Pins the checksums of the fake releases in the clone, since they differ from the vendors'. */
     private pin(): void {
         const file = join(this.folder, "home", "cluster", "base", "checksums.ts");
         const pinned = readFileSync(file, "utf8").replaceAll(/"([^"\s]+)":\s+"[0-9a-f]{64}"/g, (line, path: string) => {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# fill-sites.sh FOLDER PULUMI_VERSION: lays out what offline/ has built as the vendors publish it: archives of the Pulumi CLI and its plugins,
-# release files with each publisher's own form of checksums, and images in a registry.
+# fill-sites.sh FOLDER PULUMI_VERSION: lays out the builds of offline/ as the vendors publish them: archives of the
+# Pulumi CLI and its plugins, release files with checksums in each publisher's format, and images in a registry.
 set -o errexit -o nounset -o pipefail
 
 project=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
@@ -22,7 +22,7 @@ main() {
   images
 }
 
-# One certificate for all sites, and one that nobody signed.
+# Creates two certificates for all sites: one signed by the CA, and one self-signed and untrusted.
 certificates() {
   local names
   names=$(sed 's/^/DNS:/' "$folder/sites" | paste --serial --delimiters ,)
@@ -82,7 +82,7 @@ images() {
   trap 'kill "$pid"' EXIT
   (cd "$mirror/images" && find . -name '*.tar' -printf '%P\n') | while read -r file; do
     name=${file#*/}
-    # A colon would end the name of the archive.
+    # skopeo would cut the archive's path at the first colon.
     ln --symbolic --force "$mirror/images/$file" "$folder/image.tar"
     push "docker-archive:$folder/image.tar" "${name%.tar}"
   done

@@ -1,4 +1,4 @@
-/* An HTTP proxy of a company, to which alone the vendors' names mean something. */
+/* A corporate HTTP proxy. Only it can resolve the vendors' host names. */
 import { createServer, request } from "node:http";
 import { connect } from "node:net";
 import { readFileSync } from "node:fs";

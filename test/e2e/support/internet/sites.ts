@@ -1,4 +1,4 @@
-/* Stands for the vendors' sites: files in folders named after them, their redirects, and a registry of images. */
+/* Fakes the vendor sites: files from one folder per host name, their redirects, and an image registry. */
 import { createReadStream, existsSync, readFileSync, statSync } from "node:fs";
 import { type IncomingMessage, request, type ServerResponse } from "node:http";
 import { createServer } from "node:https";
@@ -9,12 +9,12 @@ import { createSecureContext } from "node:tls";
 export type Fault = "unavailable" | "stalled" | "cut" | "changed" | "untrusted";
 
 const [folder = ""] = process.argv.slice(2);
-/** Where the vendors' own sites send those who ask for a file. */
+/** The hosts to which the real sites redirect downloads. */
 const redirects: Readonly<Record<string, string>> = {
     "dl.k8s.io": "cdn.dl.k8s.io",
     "github.com": "release-assets.githubusercontent.com",
 };
-/** A company's registry, which has a login. */
+/** A corporate registry that requires a login. */
 const harbor = { site: "harbor.example.com", authorization: `Basic ${Buffer.from("robot:word").toString("base64")}` };
 const registry = { host: "127.0.0.1", port: 5000 };
 
@@ -30,7 +30,7 @@ createServer(
     (asked, answer) => {
         const site = (asked.headers.host ?? "").replace(/:\d+$/, "");
         console.log(`${site}${asked.url ?? ""}`);
-        // A connection from before a certificate changed would go on.
+        // A kept-alive connection would outlive a certificate change.
         answer.shouldKeepAlive = false;
         if (faultOf(site) === "unavailable") {
             answer.writeHead(503).end();
@@ -44,7 +44,7 @@ createServer(
     },
 ).listen(443);
 
-/** Faults come and go while the sites run: a file has one a line, as `dl.k8s.io cut`. */
+/** Rereads the faults file, which changes at run time. It has one fault per line, such as `dl.k8s.io cut`. */
 function faultOf(site: string): Fault | undefined {
     const file = join(folder, "faults");
     const lines = existsSync(file) ? readFileSync(file, "utf8").split("\n") : [];
@@ -73,7 +73,7 @@ function sendFile(site: string, asked: IncomingMessage, answer: ServerResponse):
     }
 }
 
-/** Faults are those of large files, after their first half: the small ones beside them, checksums among them, are right. */
+/** Faults affect only large files, from the midpoint on. Small files such as checksums are served intact. */
 function send(file: string, fault: Fault | undefined, answer: ServerResponse): void {
     const { size } = statSync(file);
     if (fault === undefined || size < 1_000_000) {

@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
-# Makes the disks of a virtual machine in this folder, and its network interface. Takes IMAGE CACHE NETWORK TAP.
+# Creates a virtual machine's disks in the current folder, and its tap interface. Arguments: IMAGE CACHE NETWORK TAP.
 set -o errexit -o nounset -o pipefail
 
 readonly image=$1 cache=$2 network=$3 tap=$4
 
 qemu-img create -q -f qcow2 -F raw -b "$image/disk" disk
 
-# What docs/hosts.md has people copy.
+# The files that docs/hosts.md tells users to copy.
 files=$(mktemp --directory --tmpdir="$cache")
 trap 'rm --recursive --force "$files"' EXIT
 cp --archive --link "$cache"/mirror/{SHA256SUMS,dl.k8s.io,github.com,images} "$files"
-# Images that are unpacked already: an emulated machine takes minutes for each.
+# Pre-unpacked images: an emulated machine takes minutes to unpack each one.
 cp --archive --link "$(readlink -f "$cache/mirror/containerd")" "$files/containerd"
 cp "$(dirname "$0")/../../../../scripts/machine-image/preload-images.sh" "$files"
 mkfs.ext4 -q -L mirror -d "$files" mirror 10G

@@ -3,7 +3,7 @@ import { keyPair } from "../../../support/keyPair";
 import type { ExistingMachine, ExistingMachines } from "../existingMachines";
 import { VirtualMachine } from "./machine";
 
-/** A virtual machine for a node beside containers, opened by their key, and its entry in `hosts`. It is not created yet. */
+/** Defines, without creating it, a VM that shares the containers' network and SSH key, and its `hosts` entry. */
 export function virtualHost(
     { cluster: network, publicKey: authorizedKey }: ExistingMachines,
     name: string,

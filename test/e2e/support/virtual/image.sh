@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds kernel and disk of a virtual machine, once, and prints their folder: Debian 13 with what its cloud image has. The machine
-# has no way out, so apt finds further packages in a folder on its disk.
+# Builds and caches a virtual machine's kernel and disk, and prints their folder: Debian 13 with the packages of its
+# cloud image. The machine has no egress, so apt installs further packages from a folder on its disk.
 set -o errexit -o nounset -o pipefail
 
 scripts=$(dirname "${BASH_SOURCE[0]}")/../../../../scripts

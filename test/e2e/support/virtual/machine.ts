@@ -7,11 +7,11 @@ import { cacheFolder } from "../cacheFolder";
 import { Command, pause, run, waitFor } from "../command";
 
 export interface VirtualMachineSpec {
-    /** The network of Docker that it is plugged into, a /24 without a way out. */
+    /** The Docker network to attach to, a /24 without egress. */
     readonly network: string;
     readonly address: string;
     readonly cpus: number;
-    /** What is tested. */
+    /** The user data under test. */
     readonly userData: string | Buffer;
     /** Lines of /etc/environment. */
     readonly environment?: string;
@@ -20,9 +20,9 @@ export interface VirtualMachineSpec {
 }
 
 /**
- * Emulation works on every computer, and is ten times slower. A newer processor takes longer to emulate.
- * The clock of a busy machine counts instructions, 2 ns for one of each processor, and so falls behind. By the real one containerd
- * misses its fixed limit of 10 s to delete a container that has ended, each time anew, and the pod never starts.
+ * Emulation works on every host but is ten times slower than KVM, and newer CPU models are slower still. With -icount a
+ * busy guest's clock counts instructions (2 ns per instruction on each CPU), so it lags. In real time, containerd would
+ * keep missing its fixed 10 s timeout for deleting an exited container, and the pod would never start.
  */
 function processor(cpus: number): string[] {
     return process.env["E2E_KVM"] === undefined
@@ -34,10 +34,10 @@ const preloadImages = `mountpoint --quiet /opt/mirror || mount /opt/mirror
 [ -e /var/lib/containerd ] || /opt/mirror/preload-images.sh /opt/mirror/containerd /var/lib/containerd
 `;
 
-/** Limit of what takes a real machine a minute. */
+/** The timeout for work that takes a real machine a minute. */
 export const slowSeconds = 1200;
 
-/** Debian 13 in qemu: its own kernel, cgroup v2, AppArmor and cloud-init, with the mirror at /opt/mirror. It takes root. */
+/** Debian 13 in qemu: its own kernel, cgroup v2, AppArmor, cloud-init, and the mirror at /opt/mirror. Needs root. */
 export class VirtualMachine {
     private readonly folder = mkdtempSync(join(tmpdir(), "pulumi-kubeadm-virtual-"));
     private readonly tap: string;
@@ -51,7 +51,7 @@ export class VirtualMachine {
         this.mac = ["52", "54", ...bytes].join(":");
     }
 
-    /** Makes disks and network interface, and boots for the first time. */
+    /** Creates the disks and the network interface, and boots for the first time. */
     async create(): Promise<void> {
         this.image = (await run(join(__dirname, "image.sh"), [])).trim();
         await run(join(__dirname, "hardware.sh"), [this.image, cacheFolder(), this.spec.network, this.tap], {
@@ -61,7 +61,7 @@ export class VirtualMachine {
         await this.powerOn();
     }
 
-    /** Ends when its sshd answers. */
+    /** Boots the machine and waits for SSH. */
     async powerOn(): Promise<void> {
         const flags = [
             ...processor(this.spec.cpus),
@@ -94,14 +94,14 @@ export class VirtualMachine {
         ]);
     }
 
-    /** As a cloud ends it; ends when it is off. */
+    /** Shuts the machine down gracefully, as a cloud does, and waits until it is off. */
     async powerOff(): Promise<void> {
         await this.run("systemd-run --on-active 1 systemctl poweroff");
         await this.qemu?.succeeds();
         this.qemu = undefined;
     }
 
-    /** What a time server would do. */
+    /** Sets the guest's clock to the host's, in place of NTP. */
     async setClock(): Promise<void> {
         await this.run(`date --set @${Math.ceil(Date.now() / 1000)}`);
     }
@@ -122,7 +122,7 @@ export class VirtualMachine {
         rmSync(this.folder, { recursive: true });
     }
 
-    /** What cloud-init reads. All that only the test needs is vendor data, so the user data is as a cloud gets it. */
+    /** Writes the cloud-init seed. Test-only setup goes in vendor data, so the user data is the same as in a cloud. */
     private writeSeed(): void {
         const { address, userData, environment = "" } = this.spec;
         const [login, host] = [keyPair(), keyPair()];

@@ -5,8 +5,8 @@ import { slowSeconds } from "./machine";
 let probes = 0;
 
 /**
- * Starts a pod on a node, and waits until it has resolved a name and reached a Service. It stays, and runs a line of a shell
- * when it is told to end; /host is the machine's /var/tmp. Gives its AppArmor profile.
+ * Starts a pod on a node, waits until it has resolved a name and reached a Service, and returns its AppArmor profile.
+ * The pod keeps running, and runs the shell command `atEnd` on SIGTERM. Its /host is the machine's /var/tmp.
  */
 export async function runProbe(cluster: LocalCluster, nodeName: string, atEnd = "true"): Promise<string> {
     probes += 1;
@@ -35,7 +35,7 @@ export async function runProbe(cluster: LocalCluster, nodeName: string, atEnd = 
     );
 }
 
-/** Each question takes an emulated machine time that it lacks for its work. */
+/** Polls only every 10 s, because each request takes scarce CPU time from an emulated machine. */
 function slowly<T>(what: string, check: () => Promise<T | undefined>): Promise<T> {
     return waitFor(what, slowSeconds, () => pause(10_000).then(check));
 }

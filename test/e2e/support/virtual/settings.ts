@@ -1,15 +1,15 @@
 const withoutProbes = { name: "kube-proxy", startupProbe: null, livenessProbe: null };
 
-/** Leaves out what emulated workers have no time for. */
+/** Disables what emulated workers are too slow to run. */
 export const lightLoad = {
     metricsServer: "none",
     networkPolicies: "none",
-    // A kubelet reports by the clock of its machine, which is slow while that is busy.
+    // Kubelet heartbeats follow the guest's clock, which lags under load.
     controllerManagerExtraArgs: { "node-monitor-grace-period": "10m" },
     patches: {
-        // There a probe of kube-proxy's nftables takes longer than its period.
+        // Under emulation, kube-proxy's nftables probe takes longer than its period.
         "kubeproxydaemonset+strategic.json": ofPods({ containers: [withoutProbes] }),
-        // CoreDNS would be restarted by its probes before it has started. Lookups so cross the pod network too.
+        // On a worker, probes would restart CoreDNS before it is up. This also makes lookups cross the pod network.
         "corednsdeployment+strategic.json": ofPods({ nodeName: "control-plane-1" }),
     },
 };
@@ -21,7 +21,7 @@ const patientLeader = {
     "leader-elect-retry-period": "10s",
 };
 
-/** Leaves out what an emulated control plane has no time for. */
+/** Disables what an emulated control plane is too slow to run. */
 export const lightControlPlane = {
     metricsServer: "none",
     networkPolicies: "none",
@@ -29,7 +29,7 @@ export const lightControlPlane = {
     schedulerExtraArgs: patientLeader,
 };
 
-/** Arguments of kubectl. flannel runs iptables for each of its rules every 5 s, which keeps an emulated processor busy. */
+/** kubectl arguments that slow flannel's resync. Running iptables for each rule every 5 s saturates an emulated CPU. */
 export const calmFlannel = [
     ...["set", "env", "--namespace", "kube-flannel", "daemonset/kube-flannel-ds"],
     "FLANNELD_IPTABLES_RESYNC=300",
