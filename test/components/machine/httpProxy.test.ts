@@ -11,7 +11,7 @@ import { allSteps, scriptOf } from "../../support/steps";
 const httpProxy = "http://me:sesame@proxy:3128";
 
 describe("a proxy", () => {
-    it("is given to each step that downloads, and its login to no description", async () => {
+    it("is passed to every step that downloads, with its credentials in no input except stdin", async () => {
         const engine = await mockCluster({ httpProxy, etcd: "external", etcdNodes: 1 });
 
         const resources = await engine.resources();
@@ -25,7 +25,7 @@ describe("a proxy", () => {
         assert.match(JSON.stringify((await engine.resource("worker-pool")).inputs.httpProxy), /http:\/\/…@proxy:3128/);
     });
 
-    it("is given to keepalived's step, and to containerd with the endpoint and the node as exceptions", async () => {
+    it("is passed to the keepalived step, and to containerd with the endpoint and the node in NO_PROXY", async () => {
         const hosts = hostsOf(["load-balancer", "load-balancer-2", "control-plane-1", "worker-1"]);
         const onHosts = { platform: "hosts", hosts, hostsKey: bastionKeyOf("none"), virtualAddress: "10.0.0.99" };
         const engine = await mockCluster({ httpProxy, ...onHosts });
@@ -37,7 +37,7 @@ describe("a proxy", () => {
         assert.match(await stdin("worker-1-settle"), /^NO_PROXY="localhost,.*,10\.0\.0\.99,10\.0\.0\.4"'$/m);
     });
 
-    it("reaches curl and apt, and neither kubeadm nor a command line", () => {
+    it("is in the environment of curl and apt, but not of kubeadm, and in no command line", () => {
         const node = fakeNode();
         const programs = ["curl", "apt-get", "kubeadm"];
         programs.forEach((program) => {

@@ -3,7 +3,7 @@ import { fakeNode } from "../../support/fakeNode";
 import { programScript } from "../../support/programScripts";
 
 describe("initialized.sh", () => {
-    it("never makes a cluster in the place of one that there was", () => {
+    it("refuses to initialize a new cluster in place of an existing one", () => {
         const node = fakeNode();
 
         const run = node.run(programScript("initialized"), { NODE: "the cluster" });

@@ -13,7 +13,7 @@ describe("LocalScript", () => {
         engine = await mockPulumi();
     });
 
-    it("makes and takes away with the same script, and changes nothing in between", async () => {
+    it("creates and deletes with the same script, and does nothing on update", async () => {
         new LocalScript("network", args(), {});
 
         const { inputs } = await engine.resource("network");
@@ -30,7 +30,7 @@ describe("LocalScript", () => {
         assert.equal(network.isSecret("stdin"), true);
     });
 
-    it("is made anew, the old one deleted first, when a trigger changes", async () => {
+    it("is deleted and then recreated when a trigger changes", async () => {
         new LocalScript("network", args({ triggers: [values.SUBNET, pulumi.output("later")] }), {});
 
         const network = await engine.resource("network");
@@ -38,14 +38,14 @@ describe("LocalScript", () => {
         assert.equal(network.options.deleteBeforeReplace, true);
     });
 
-    it("keeps its output when anything else changes", async () => {
+    it("ignores changes to its commands and stdin", async () => {
         new LocalScript("network", args(), {});
 
         const { options } = await engine.resource("network");
         assert.deepEqual(options.ignoreChanges, ["create", "update", "delete", "stdin"]);
     });
 
-    it("runs again when its values change, where it is told to", async () => {
+    it("runs again when its values change, if onUpdate is `run`", async () => {
         new LocalScript("network", args({ onUpdate: "run" }), {});
 
         const { inputs, options } = await engine.resource("network");
@@ -53,13 +53,13 @@ describe("LocalScript", () => {
         assert.deepEqual(options.ignoreChanges, []);
     });
 
-    it("logs no output: the identity that it prints is data", async () => {
+    it("logs only stderr, because stdout carries data", async () => {
         new LocalScript("network", args(), {});
 
         assert.equal((await engine.resource("network")).inputs.logging, "stderr");
     });
 
-    it("fails at once, also in a preview, when a value is unknown to the script", () => {
+    it("fails immediately if the script does not declare a value", () => {
         assert.throws(() => new LocalScript("network", args({ values: { ...values, GATEWAY: "10.0.0.1" } }), {}), {
             message: "local-network.sh does not declare GATEWAY",
         });

@@ -66,7 +66,7 @@ describe("the scripts for the operator's computer, on macOS", () => {
         );
     });
 
-    it("are those that are tested here", () => {
+    it("are all covered by this suite", () => {
         const local = scriptFiles().filter((files) => files.includes("ssh.sh"));
 
         assert.deepEqual(local.sort(), [
@@ -109,7 +109,7 @@ describe("the scripts for the operator's computer, on macOS", () => {
         });
     }
 
-    it("pass on the machine's report, and add none", () => {
+    it("pass on the machine's failure report without adding their own", () => {
         install("ssh", "echo 'FAILED  worker-1, while: testing'; exit 97");
 
         assert.deepEqual(overSsh("create"), { status: 97, stdout: "", stderr: "FAILED  worker-1, while: testing\n" });

@@ -13,7 +13,7 @@ describe("over-ssh.sh", () => {
         node.stub("ssh-add");
     });
 
-    it("has the machine run what claims it, with nothing secret in an argument", () => {
+    it("runs the claim script on the machine, with no secret in the command line", () => {
         node.stub("ssh", 'cat >"$LOG/inputs"; echo "worker-1: claiming the machine"');
 
         const run = on("create");
@@ -36,7 +36,7 @@ describe("over-ssh.sh", () => {
         assert.deepEqual([run.status, run.stderr], [97, "FAILED  worker-1, while: claiming the machine\n"]);
     });
 
-    it("names a machine that cannot be claimed since it is not reached", () => {
+    it("reports a host key mismatch without retrying", () => {
         node.stub("ssh", "echo 'Host key verification failed.' >&2; exit 255");
 
         assert.match(on("create").stderr, /seen: {4}SSH connection failed: Host key verification failed\.\n/);
@@ -64,7 +64,7 @@ describe("over-ssh.sh", () => {
         { words: "", status: 1, cause: "either sudo or the login shell of ops did not run the script" },
     ];
     refusals.forEach(({ words, status, cause }) => {
-        it(`names the machine, the cause and the repair where it answers "${words.split("\n")[0] ?? ""}"`, () => {
+        it(`reports the machine, the cause and the repair for the error "${words.split("\n")[0] ?? ""}"`, () => {
             node.stub("ssh", `echo '${words}' >&2; exit ${status}`);
 
             const run = on("create", "ops@10.0.0.21");
@@ -75,14 +75,14 @@ describe("over-ssh.sh", () => {
         });
     });
 
-    it("tells what the machine does as it begins, before all else that was said by the end", () => {
+    it("prints the machine's progress lines before its other output", () => {
         node.stub("ssh", 'echo "a warning"; echo "worker-1: removing installed binaries"');
 
         assert.equal(on("delete").stderr, "worker-1: removing installed binaries\na warning\n");
     });
 
     for (const action of ["create", "delete"] as const) {
-        it(`tries again to ${action} one that answers only then`, () => {
+        it(`retries a ${action} if the first connection fails`, () => {
             node.stub("ssh", '[[ -e $LOG/up ]] || { touch "$LOG/up"; exit 255; }; echo "worker-1: done"');
 
             const run = on(action);
@@ -92,14 +92,14 @@ describe("over-ssh.sh", () => {
         });
     }
 
-    it("clears one that leaves", () => {
+    it("cleans up a machine that is removed", () => {
         node.stub("ssh", 'echo "worker-1: removing installed binaries"');
 
         assert.equal(on("delete").stderr, "worker-1: removing installed binaries\n");
         assert.match(node.calls("ssh -F none")[0] ?? "", / bash -s -- delete$/);
     });
 
-    it("gives up one that is dead, and says so", () => {
+    it("skips the cleanup of an unreachable machine, and reports it", () => {
         node.stub("ssh", "echo 'No route to host' >&2; exit 255");
 
         const run = on("delete");
@@ -112,7 +112,7 @@ describe("over-ssh.sh", () => {
         );
     });
 
-    it("keeps one that could not be cleared", () => {
+    it("fails the delete if the cleanup fails", () => {
         node.stub("ssh", "echo 'FAILED  worker-1, while: removing installed binaries'; exit 97");
 
         assert.equal(on("delete").status, 97);

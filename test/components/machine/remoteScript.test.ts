@@ -13,7 +13,7 @@ describe("RemoteScript", () => {
         engine = await mockPulumi();
     });
 
-    it("has command lines that say nothing of the script and its values", async () => {
+    it("keeps the script and its values out of its command lines", async () => {
         new RemoteScript("step", args({ onUpdate: "run", onDelete: "run" }), {});
 
         const { inputs } = await engine.resource("step");
@@ -31,13 +31,13 @@ describe("RemoteScript", () => {
         );
     });
 
-    it("reads its stdin and does nothing when an update is not to run", async () => {
+    it("only discards stdin on update if onUpdate is `nothing`", async () => {
         new RemoteScript("step", args({ onUpdate: "nothing" }), {});
 
         assert.equal((await engine.resource("step")).inputs.update, "cat >/dev/null");
     });
 
-    it("does nothing when it goes, unless told", async () => {
+    it("does nothing on delete by default", async () => {
         new RemoteScript("step", args(), {});
 
         assert.equal("delete" in (await engine.resource("step")).inputs, false);
@@ -51,7 +51,7 @@ describe("RemoteScript", () => {
         assert.equal(step.isSecret("stdin"), true);
     });
 
-    it("takes values that are known later", async () => {
+    it("accepts Pulumi outputs as values", async () => {
         const kubeconfig = pulumi.secret("a secret");
 
         new RemoteScript("step", args({ values: { ...values, KUBECONFIG_TEXT: kubeconfig } }), {});
@@ -72,7 +72,7 @@ describe("RemoteScript", () => {
         });
     });
 
-    it("is made anew, the old one deleted first, when its machine is another one", async () => {
+    it("is deleted and then recreated when its machine is replaced", async () => {
         new RemoteScript("step", args({ identity: pulumi.output("container-1") }), {});
 
         const step = await engine.resource("step");
@@ -88,7 +88,7 @@ describe("RemoteScript", () => {
     ];
 
     for (const { title, given, expected } of anew) {
-        it(`with other values ${title}`, async () => {
+        it(`when its values change, ${title}`, async () => {
             new RemoteScript("step", args({ surges: true, ...given }), {});
 
             const { options } = await engine.resource("step");
@@ -97,7 +97,7 @@ describe("RemoteScript", () => {
         });
     }
 
-    it("runs again each time that the step runs that it follows", async () => {
+    it("runs again whenever the step in `follows` runs", async () => {
         const other = new RemoteScript("other", args(), {});
         new RemoteScript("step", args({ identity: "container-1", follows: other }), {});
 
@@ -105,7 +105,7 @@ describe("RemoteScript", () => {
         assert.deepEqual((await engine.resource("step")).options.dependsOn, [(await engine.resource("other")).urn]);
     });
 
-    it("is about no machine, unless told", async () => {
+    it("has no triggers by default", async () => {
         new RemoteScript("step", args(), {});
 
         assert.deepEqual((await engine.resource("step")).inputs.triggers, []);
@@ -117,7 +117,7 @@ describe("RemoteScript", () => {
         assert.equal((await engine.resource("step")).inputs.addPreviousOutputInEnv, false);
     });
 
-    it("keeps the options that it is given", async () => {
+    it("passes on its resource options", async () => {
         const other = new RemoteScript("other", args(), {});
         new RemoteScript("step", args(), { deletedWith: other, dependsOn: other });
 
@@ -126,7 +126,7 @@ describe("RemoteScript", () => {
         assert.deepEqual([options.deletedWith, options.dependsOn], [urn, [urn]]);
     });
 
-    it("fails at once, also in a preview, when a value is missing", () => {
+    it("fails immediately if a value is missing", () => {
         const { NODE } = values;
 
         assert.throws(() => new RemoteScript("step", args({ values: { NODE } }), {}), {

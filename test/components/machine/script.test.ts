@@ -5,7 +5,7 @@ import { gzip, quote, Script, unpack, type Value } from "../../../components/mac
 import { scriptFiles, scriptNames, scriptPath, someValues } from "../../support/programScripts";
 
 describe("quote", () => {
-    it("gives bash the text byte for byte", () => {
+    it("passes text to bash byte for byte", () => {
         const text = fc.string({ unit: "binary" }).map((each) => each.replaceAll("\0", ""));
         const texts = fc.array(text, { minLength: 60, maxLength: 60 });
 
@@ -17,13 +17,13 @@ describe("quote", () => {
         );
     });
 
-    it("leaves nothing for bash to do", () => {
+    it("prevents shell expansion", () => {
         const written = ["it's", '"', "$(touch /tmp/x)", "`id`", String.raw`\n\'`, "a\nb", "; rm -rf /", "", "*", "ü"];
 
         assert.deepEqual(readByBash(written.map(quote).join(" ")), written);
     });
 
-    it("refuses what bash cannot hold", () => {
+    it("refuses a NUL character", () => {
         assert.throws(() => quote("a\0b"), {
             message: "a value for a script contains a NUL character, which bash cannot hold",
         });
@@ -34,11 +34,11 @@ describe("Script", () => {
     const script = new Script("components/loadBalancer/install-haproxy.sh");
     const values = { NODE: "lb", HAPROXY_CONFIG: "frontend", CA_CERTIFICATE: "PEM", CA_FILE: "/ca.crt" };
 
-    it("is named as its file", () => {
+    it("is named after its file", () => {
         assert.equal(script.name, "install-haproxy");
     });
 
-    it("names all values that are missing, the prelude's included", () => {
+    it("lists all missing values, including the prelude's", () => {
         assert.throws(
             () => {
                 script.check(["CA_FILE"]);
@@ -47,7 +47,7 @@ describe("Script", () => {
         );
     });
 
-    it("names all values that it does not know", () => {
+    it("lists all undeclared values", () => {
         assert.throws(
             () => {
                 script.check([...Object.keys(values), "PORT", "COLOR"]);
@@ -65,7 +65,7 @@ describe("Script", () => {
         );
     });
 
-    it("is rendered with its values in front, and otherwise as it is", () => {
+    it("is rendered as variable assignments followed by the script", () => {
         const [node, config, ...rest] = script.render(values).split("\n");
 
         assert.equal(node, "NODE='lb'");
@@ -73,7 +73,7 @@ describe("Script", () => {
         assert.ok(rest.join("\n").endsWith('main "$@" </dev/null\n'));
     });
 
-    it("is packed for the command that unpacks it, always to the same bytes", () => {
+    it("is packed deterministically, and restored by the unpack command", () => {
         const unpacked = spawnSync("bash", ["-c", unpack], { input: script.pack(values), encoding: "utf8" });
 
         assert.equal(unpacked.stdout, script.render(values));
@@ -83,7 +83,7 @@ describe("Script", () => {
         );
     });
 
-    it("is rendered without its comments, and with those of its values", () => {
+    it("is rendered without comments, except those inside values", () => {
         const values = { NODE: "one", MANIFEST: "# a comment\nkind: List", KUBECONFIG_TEXT: "c" };
 
         const text = new Script("components/addons/apply-addon.sh", "kubectl.sh").render(values);
@@ -93,11 +93,11 @@ describe("Script", () => {
         assert.equal(spawnSync("bash", ["-n"], { input: text }).status, 0);
     });
 
-    it("is not rendered without all of its values", () => {
+    it("fails to render if a value is missing", () => {
         assert.throws(() => script.render({ NODE: "lb" }), /^Error: install-haproxy\.sh needs a value for/);
     });
 
-    it("has numbers and booleans as text, and lists as arrays of any length", () => {
+    it("renders numbers and booleans as strings, and lists as bash arrays", () => {
         const assignments = assignmentsOf({ IDENTITY: 3, ADDRESS: true, LABELS: ["a=it's", "b="], TAINTS: [] });
 
         assert.deepEqual(assignments, [
@@ -111,7 +111,7 @@ describe("Script", () => {
 
 describe("the scripts of the program", () => {
     scriptFiles().forEach(([file = "", ...parts]) => {
-        it(`${file} is bash, with its parts and values`, () => {
+        it(`${file} is valid bash when rendered with its parts and values`, () => {
             const script = new Script(scriptPath(file), ...parts);
 
             const check = spawnSync("bash", ["-n"], { input: script.render(someValues(script)), encoding: "utf8" });
@@ -121,7 +121,7 @@ describe("the scripts of the program", () => {
         });
     });
 
-    it("are all files of the folder, with the commands that they install", () => {
+    it("leave no script file unused", () => {
         const used = new Set([
             "prelude.sh",
             "http-proxy.sh",

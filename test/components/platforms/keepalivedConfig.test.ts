@@ -68,7 +68,7 @@ describe("keepalivedConfig", () => {
         });
     }
 
-    it("gives all of them the same priority, so that one which comes back takes the address from nobody", () => {
+    it("gives all peers the same priority, so that a returning machine does not take over the address", () => {
         const [one, other] = ["10.0.0.11", "10.0.0.12"].map((address) => keepalivedConfig({ ...args, address }));
 
         assert.equal(one?.replace("src_ip 10.0.0.11", "src_ip 10.0.0.12"), other);

@@ -16,7 +16,7 @@ describe("share-address.sh", () => {
         node.stub("keepalived");
         node.stub("systemctl", { "is-active": "exit 3" });
         node.stub("dpkg", "exit 1");
-        // Another machine has the address, and refuses connections so far.
+        // Another machine holds the virtual address, but does not accept connections yet.
         node.stub("timeout", "echo 'connect: Connection refused' >&2; exit 1");
         node.stub("ip", {
             "address show to 10.0.0.11": "echo '2: eth0    inet 10.0.0.11/24 brd 10.0.0.255 scope global eth0'",
@@ -24,7 +24,7 @@ describe("share-address.sh", () => {
         });
     });
 
-    it("gives keepalived its configuration with the interface, and starts it", () => {
+    it("configures keepalived with the machine's interface, and starts it", () => {
         const run = shared(["10.0.0.12", "10.0.0.13"]);
 
         assert.deepEqual([run.status, run.stderr], [0, ""]);
@@ -37,7 +37,7 @@ describe("share-address.sh", () => {
         ]);
     });
 
-    it("installs the package where it is missing", () => {
+    it("installs keepalived if it is missing", () => {
         node.unstub("keepalived");
         node.stub(
             "apt-get",
@@ -53,7 +53,7 @@ describe("share-address.sh", () => {
         ]);
     });
 
-    it("keeps machines that leave among its peers until the update has ended", () => {
+    it("keeps departing machines as peers until the old configuration is deleted", () => {
         shared(["10.0.0.12", "10.0.0.13"]);
 
         shared(["10.0.0.12", "10.0.0.14"]);
@@ -66,7 +66,7 @@ describe("share-address.sh", () => {
         assert.equal(node.calls("systemctl").at(-1), "systemctl reload keepalived");
     });
 
-    it("goes on when a change was taken back, and what went before it ends late", () => {
+    it("keeps keepalived running if a change is reverted before the old configurations are deleted", () => {
         shared(["10.0.0.12"]);
         shared(["10.0.0.13"]);
         shared(["10.0.0.12"]);
@@ -78,7 +78,7 @@ describe("share-address.sh", () => {
         assert.deepEqual(node.calls("systemctl disable"), []);
     });
 
-    it("goes on when it is told the same anew, or that something has ended a second time", () => {
+    it("keeps keepalived running if a create or a delete is repeated", () => {
         shared(["10.0.0.12"]);
         shared(["10.0.0.12"]);
         ended(["10.0.0.12"]);
@@ -91,7 +91,7 @@ describe("share-address.sh", () => {
         assert.deepEqual(node.calls("systemctl disable"), []);
     });
 
-    it("takes away what it has put there when the machine leaves, and nothing the next time", () => {
+    it("removes its files when the machine is removed, and does nothing on a second run", () => {
         const before = Object.keys(node.files());
         shared(["10.0.0.12"]);
 
@@ -157,7 +157,7 @@ describe("share-address.sh", () => {
         });
     }
 
-    it("says that no machine has the address when none is seen to have it", () => {
+    it("reports that no machine holds the virtual address if it is unreachable", () => {
         node.stub("timeout", "echo 'No route to host' >&2; exit 1");
 
         assert.match(shared(["10.0.0.12"]).stderr, /seen: {4}no machine has 10\.0\.0\.10\n/);
@@ -187,7 +187,7 @@ function configWith(peers: readonly string[]): string {
     });
 }
 
-/** What each step leaves below /run. */
+/** The lock files that steps leave in /run. */
 function lockOf(node: FakeNode): Record<string, string> {
     return Object.fromEntries(Object.entries(node.files()).filter(([path]) => path.startsWith("/run/")));
 }

@@ -9,7 +9,7 @@ const noSudo = "echo 'sudo: a password is required' >&2; exit 1";
 const forever = 9999;
 
 describe("await-login.sh", () => {
-    it("waits through a slow boot, says for what, and verifies the host key each time", () => {
+    it("waits through a slow boot, reports what it is waiting for, and verifies the host key each time", () => {
         const run = connect({ 280: closed, 300: otherKey, 500: noUser, 520: noSudo });
 
         assert.deepEqual([run.status, run.seconds, run.sent], [0, 520, "the claim\n"]);
@@ -44,7 +44,7 @@ describe("await-login.sh", () => {
         assert.deepEqual([run.status, run.seconds], [97, 300]);
     });
 
-    it("does not retry an error of this computer", () => {
+    it("does not retry a local error", () => {
         const run = connect({ [forever]: "echo 'ssh: command not found'; exit 127" }, { mayBeBooting: true });
 
         assert.deepEqual([run.status, run.seconds], [97, 0]);
@@ -57,7 +57,7 @@ describe("await-login.sh", () => {
     });
 });
 
-/** Runs the script on a simulated clock. ssh gives each answer until its second, and succeeds after the last. */
+/** Runs the script on a simulated clock. Each ssh answer applies until its key, in seconds; then ssh succeeds. */
 function connect(
     answers: Readonly<Record<number, string>>,
     { mayBeBooting = false, action = "create" }: { mayBeBooting?: boolean; action?: "create" | "delete" } = {},

@@ -22,7 +22,7 @@ describe("backup.sh", () => {
         node.stub("tar", `mkdir -p "$5"/etcd; touch "$5"/etcd/etcdctl "$5"/etcd/etcdutl`);
     });
 
-    it("installs etcd's tools, the command and its schedule", () => {
+    it("installs etcd's tools, the snapshot command and its timer", () => {
         const run = install({ every: "6h", keep: 28 });
 
         assert.equal(run.stderr, "");
@@ -51,7 +51,7 @@ describe("backup.sh", () => {
         ]);
     });
 
-    it("changes nothing, and fetches nothing, when it is as described", () => {
+    it("changes and downloads nothing when already up to date", () => {
         install({ every: "6h", keep: 28 });
         const before = { files: node.files(), calls: node.calls() };
 
@@ -66,7 +66,7 @@ describe("backup.sh", () => {
         );
     });
 
-    it("takes another number without touching the schedule", () => {
+    it("applies a new retention count without touching the schedule", () => {
         install({ every: "6h", keep: 28 });
 
         const run = install({ every: "6h", keep: 7 });
@@ -75,7 +75,7 @@ describe("backup.sh", () => {
         assert.match(node.read(`${command}.conf`), /^KEEP=7$/m);
     });
 
-    it("takes another schedule", () => {
+    it("applies a new schedule", () => {
         install({ every: "6h", keep: 28 });
 
         const run = install({ every: "30m", keep: 28 });
@@ -84,14 +84,14 @@ describe("backup.sh", () => {
         assert.match(node.read(`${unit}.timer`), /^OnCalendar=\*-\*-\* \*:00\/30:00 UTC\nRandomizedDelaySec=180$/m);
     });
 
-    it("starts a timer that somebody stopped", () => {
+    it("restarts a stopped timer", () => {
         install({ every: "6h", keep: 28 });
         node.stub("systemctl", { "is-active": "exit 3" });
 
         assert.equal(install({ every: "6h", keep: 28 }).stdout, "control-plane-1: scheduling snapshots of etcd\n");
     });
 
-    it("ends the schedule and leaves the command", () => {
+    it("removes the timer but keeps the snapshot command when the schedule is `never`", () => {
         install({ every: "6h", keep: 28 });
 
         const run = install({ every: "never", keep: 28 });
@@ -104,7 +104,7 @@ describe("backup.sh", () => {
         assert.equal(install({ every: "never", keep: 28 }).stdout, "");
     });
 
-    it("says why a snapshot was not taken", () => {
+    it("reports why a snapshot failed", () => {
         install({ every: "6h", keep: 28 });
         node.write(command, "#!/usr/bin/env bash\necho no snapshot of etcd: it is away >&2\nexit 1\n", 0o755);
 

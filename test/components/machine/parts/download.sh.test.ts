@@ -17,7 +17,7 @@ describe("a download", () => {
         node.write("/usr/local/bin/.keep");
     });
 
-    it("comes from its publisher and is held against its pinned checksum", () => {
+    it("comes from its publisher and is verified against its pinned checksum", () => {
         publish({ [`https://${path}`]: program });
 
         const run = node.run(installKubectl, values({ sha256: pinned }));
@@ -28,7 +28,7 @@ describe("a download", () => {
         assert.ok(node.exists("/usr/local/lib/pulumi-kubeadm/kubectl"), "no record that it is the program's own");
     });
 
-    it("is not installed when its checksum is another one", () => {
+    it("is not installed if its checksum does not match", () => {
         publish({ [`https://${path}`]: "something else\n" });
 
         const run = node.run(installKubectl, values({ sha256: pinned }));
@@ -39,21 +39,21 @@ describe("a download", () => {
         assert.equal(node.exists(installed), false);
     });
 
-    it("is held against the publisher's own checksum where none is pinned", () => {
+    it("is verified against the publisher's checksum if none is pinned", () => {
         publish({ [`https://${path}`]: program, [`https://${path}.sha256`]: pinned });
 
         assert.equal(node.run(installKubectl, values({ sha256: "-" })).status, 0);
         assert.deepEqual(urls(), [`https://${path}.sha256`, `https://${path}`]);
     });
 
-    it("is found by its file name in a publisher's list of many", () => {
+    it("is looked up by file name in the publisher's checksum list", () => {
         const list = `${"0".repeat(64)}  kubeadm\n${pinned} *kubectl\n`;
         publish({ [`https://${path}`]: program, [`https://${path}.sha256`]: list });
 
         assert.equal(node.run(installKubectl, values({ sha256: "-" })).status, 0);
     });
 
-    it("is held against a list that is signed, with the signature in it", () => {
+    it("is verified against a checksum list that has an inline PGP signature", () => {
         const signature = `-----BEGIN PGP SIGNATURE-----\n\n${"iQIz".repeat(16)}\n=abcd\n-----END PGP SIGNATURE-----`;
         const list = `-----BEGIN PGP SIGNED MESSAGE-----\nHash: SHA256\n\n${pinned} *kubectl\n${signature}`;
         publish({ [`https://${path}`]: program, [`https://${path}.sha256`]: list });
@@ -61,7 +61,7 @@ describe("a download", () => {
         assert.equal(node.run(installKubectl, values({ sha256: "-" })).status, 0);
     });
 
-    it("is not made again when what was fetched before has its checksum", () => {
+    it("is skipped if the cached file has the right checksum", () => {
         publish({ [`https://${path}`]: program });
         node.write(`/var/cache/pulumi-kubeadm/${path}`, program);
 
@@ -72,7 +72,7 @@ describe("a download", () => {
         assert.equal(node.read(installed), program);
     });
 
-    it("is made again when what was fetched before has another checksum", () => {
+    it("is repeated if the cached file has the wrong checksum", () => {
         publish({ [`https://${path}`]: program });
         node.write(`/var/cache/pulumi-kubeadm/${path}`, "half of the prog");
 
@@ -82,7 +82,7 @@ describe("a download", () => {
         assert.equal(node.read(installed), program);
     });
 
-    it("comes from the mirror with the mirror's checksum, whatever is pinned", () => {
+    it("comes from the mirror and uses the mirror's checksum instead of the pinned one", () => {
         const mirror = "https://mirror.example/k8s";
         publish({ [`${mirror}/${path}`]: program, [`${mirror}/SHA256SUMS`]: `${pinned}  ${path}\n` });
 
@@ -92,7 +92,7 @@ describe("a download", () => {
         assert.deepEqual(urls(), [`${mirror}/SHA256SUMS`, `${mirror}/${path}`]);
     });
 
-    it("is not made when the mirror has no checksum for it", () => {
+    it("is refused if the mirror has no checksum for it", () => {
         const mirror = "https://mirror.example";
         publish({ [`${mirror}/SHA256SUMS`]: `${pinned}  other/kubectl\n` });
 
@@ -103,7 +103,7 @@ describe("a download", () => {
     });
 
     for (const stays of [true, false]) {
-        it(`is ${stays ? "linked to" : "copied from"} a folder that ${stays ? "stays" : "may go"}`, () => {
+        it(`is ${stays ? "linked to" : "copied from"} a local mirror folder that ${stays ? "stays" : "may go"}`, () => {
             node.write(`/opt/mirror/${path}`, program);
             const mirror = `file://${node.path("/opt/mirror")}`;
             publish({ [`${mirror}/SHA256SUMS`]: `${pinned}  ${path}\n` });
@@ -117,7 +117,7 @@ describe("a download", () => {
         });
     }
 
-    it("is of the machine's architecture", () => {
+    it("matches the machine's architecture", () => {
         node.stub("uname", "echo aarch64");
         const armPath = path.replace("amd64", "arm64");
         publish({ [`https://${armPath}`]: program });
@@ -127,14 +127,14 @@ describe("a download", () => {
         assert.deepEqual(urls(), [`https://${armPath}`]);
     });
 
-    it("names the URL that does not answer", () => {
+    it("reports the URL if it fails", () => {
         const run = node.run(installKubectl, values({ sha256: pinned }));
 
         assert.equal(run.status, 97);
         assert.match(run.stderr, new RegExp(`seen: {4}no download of https://${path}\n`));
     });
 
-    /** Puts texts behind URLs; every other URL fails. */
+    /** Stubs curl to serve these contents by URL. Any other URL fails. */
     function publish(site: Readonly<Record<string, string>>): void {
         const branches = Object.entries(site).map(([url, content]) => `${url}) printf '%s' '${content}' >"$file" ;;`);
         node.stub("curl", `file=\${*: -2:1}\ncase \${*: -1} in\n${branches.join("\n")}\n*) exit 22 ;;\nesac`);

@@ -17,7 +17,7 @@ describe("drift.sh", () => {
         node.write(kubelet, "the kubelet");
     });
 
-    /** Runs a piece of bash with the functions of the part; paths in what it prints are those of the machine. */
+    /** Runs bash code with the functions of drift.sh, and strips the fake node's root from the printed paths. */
     function run(body: string): string {
         const script = { render: () => `NODE=worker-1\n${parts}\n${body}` };
         const { status, stdout, stderr } = node.run(script, {});
@@ -26,7 +26,7 @@ describe("drift.sh", () => {
         return stdout.replaceAll(node.path(""), "");
     }
 
-    it("notes what the files hold, for root only", () => {
+    it("records file checksums, readable only by root", () => {
         run(`record_files ${scheduler} ${kubelet}`);
 
         assert.equal(
@@ -38,7 +38,7 @@ describe("drift.sh", () => {
         assert.equal(run("changed_files"), "");
     });
 
-    it("has the same record for the same files in another order", () => {
+    it("writes the same record regardless of file order and duplicates", () => {
         run(`record_files ${kubelet} ${scheduler} ${kubelet}`);
         const before = node.read(record);
 
@@ -48,7 +48,7 @@ describe("drift.sh", () => {
         assert.equal(node.exists(`${record}.new`), false);
     });
 
-    it("takes the place of an earlier record", () => {
+    it("overwrites an earlier record", () => {
         run(`record_files ${scheduler} ${kubelet}`);
         node.write(kubelet, "another kubelet");
 
@@ -57,7 +57,7 @@ describe("drift.sh", () => {
         assert.equal(node.read(record), `${sha256("another kubelet")}  ${node.path(kubelet)}\n`);
     });
 
-    it("tells files that were changed or taken away since", () => {
+    it("reports files that were changed or deleted after they were recorded", () => {
         run(`record_files ${scheduler} ${kubelet}`);
         node.write(scheduler, "the scheduler\n# by hand");
         node.remove(kubelet);
@@ -65,7 +65,7 @@ describe("drift.sh", () => {
         assert.equal(run("changed_files"), `changed\t${scheduler}\nmissing\t${kubelet}\n`);
     });
 
-    it("fails for a file that is not there, and keeps the record", () => {
+    it("fails for a missing file, and keeps the previous record", () => {
         run(`record_files ${scheduler}`);
         const before = node.read(record);
 

@@ -12,14 +12,14 @@ const values = {
     KUBECONFIG_TEXT: "the kubeconfig",
 };
 
-describe("kubectl of the admin steps", () => {
+describe("kubectl in admin steps", () => {
     let node: FakeNode;
 
     beforeEach(() => {
         node = fakeNode();
     });
 
-    it("is tried again, with the same input, when the connection breaks", () => {
+    it("is retried with the same input when the connection breaks", () => {
         applyFails("Unable to connect to the server: EOF");
 
         const run = node.run(declare, values);
@@ -29,7 +29,7 @@ describe("kubectl of the admin steps", () => {
         assert.equal(node.inputs().match(/controlPlaneNodes: "3"/g)?.length, 2);
     });
 
-    it("does not ask a proxy of the machine", () => {
+    it("bypasses the machine's HTTP proxy", () => {
         node.stub("kubectl", '[[ $NO_PROXY == "*" && $no_proxy == "*" ]]');
 
         assert.equal(node.run(declare, values).status, 0);
@@ -44,7 +44,7 @@ describe("kubectl of the admin steps", () => {
     ];
 
     passing.forEach((words) => {
-        it(`is tried again after "${words}"`, () => {
+        it(`is retried after "${words}"`, () => {
             applyFails(words);
 
             const run = node.run(declare, values);
@@ -54,7 +54,7 @@ describe("kubectl of the admin steps", () => {
         });
     });
 
-    it("is tried again while an API server that has just started knows no roles", () => {
+    it("is retried while a newly started API server has not loaded its RBAC roles", () => {
         const words =
             'nodes "worker-1" is forbidden: User "kubernetes-admin" cannot get resource "nodes" in API group ""';
         applyFails(`Error from server (Forbidden): ${words} at the cluster scope`);
@@ -65,7 +65,7 @@ describe("kubectl of the admin steps", () => {
         assert.equal(applied(), 2);
     });
 
-    it("is tried again when it was ended since it had not ended by itself", () => {
+    it("is retried after it hangs and times out", () => {
         const isFirst = `[[ $(grep -c '^timeout .* apply ' "$LOG/calls") == 1 ]]`;
         node.stub("timeout", { " apply ": `! ${isFirst} || exit 124`, readyz: "" });
 
@@ -75,9 +75,9 @@ describe("kubectl of the admin steps", () => {
         assert.equal(node.calls("timeout").filter((line) => line.includes(" apply ")).length, 2);
     });
 
-    // The other is what etcdctl says where it is to move a leader that leads no longer.
+    // etcdctl prints the second message if move-leader is sent to a member that is no longer the leader.
     ["error: no such thing", "Error: no leader endpoint given at [https://10.0.0.12:2379]"].forEach((words) => {
-        it(`is not tried again after "${words}"`, () => {
+        it(`is not retried after "${words}"`, () => {
             applyFails(words);
 
             const run = node.run(declare, values);
@@ -88,7 +88,7 @@ describe("kubectl of the admin steps", () => {
         });
     });
 
-    it("gives up after a minute, with kubectl's words", () => {
+    it("gives up after a minute, and prints kubectl's error", () => {
         node.stub("kubectl", { readyz: "", apply: "echo 'connection refused' >&2; exit 1" });
 
         const run = node.run(declare, values);
@@ -98,7 +98,7 @@ describe("kubectl of the admin steps", () => {
         assert.equal(applied(), 2);
     });
 
-    /** An API server that takes an object only at the second time. */
+    /** Makes the first `kubectl apply` fail with this message. */
     function applyFails(words: string): void {
         const isSecond = `[[ $(grep -c ' apply ' "$LOG/calls") -ge 2 ]]`;
         node.stub("kubectl", { readyz: "", apply: `${isSecond} || { echo '${words}' >&2; exit 1; }` });

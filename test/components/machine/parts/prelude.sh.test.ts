@@ -15,7 +15,7 @@ describe("the prelude of all scripts", () => {
         assert.equal(run.status, 0);
     });
 
-    it("reports where, what was seen, why, and what to do", () => {
+    it("reports a failure with its phase, symptom, cause and repair", () => {
         const run = runBody('phase "joining"; fail "no answer" "a firewall" "open port 6443"; echo not reached');
 
         assert.deepEqual(run.stderr.trim().split("\n"), [
@@ -29,7 +29,7 @@ describe("the prelude of all scripts", () => {
         assert.equal(run.status, 97);
     });
 
-    it("ends the report with the end of the log", () => {
+    it("appends the last lines of the log to the report", () => {
         const lines = 'log_file=/var/log/join.log; mkdir -p /var/log; printf "line %s\\n" {1..40} >$log_file';
 
         const run = runBody(`${lines}; fail a b c`);
@@ -37,7 +37,7 @@ describe("the prelude of all scripts", () => {
         assert.match(run.stderr, /last lines of \S+\/join\.log:\n {4}line 16\n(?: {4}line \d+\n){23} {4}line 40\n$/);
     });
 
-    it("reports a command that fails by itself", () => {
+    it("reports an unhandled command failure", () => {
         const run = runBody('phase "copying"; cat /etc/missing; echo not reached');
 
         assert.match(run.stderr, /FAILED {2}worker-1, while: copying\n {2}seen: {4}cat \S+ ended with an error\n/);
@@ -45,14 +45,14 @@ describe("the prelude of all scripts", () => {
         assert.equal(run.status, 97);
     });
 
-    it("reports a value that nobody gave", () => {
+    it("reports an unset variable", () => {
         const run = runBody('phase "copying"; echo "$missing_value"');
 
         assert.match(run.stderr, /missing_value: unbound variable/);
         assert.notEqual(run.status, 0);
     });
 
-    it("reports once when a substitution has failed", () => {
+    it("reports a failure in a command substitution only once", () => {
         const run = runBody('read_it() { fail "no such file" a b; }; text=$(read_it); echo "not reached $text"');
 
         assert.equal(run.stderr.match(/FAILED/g)?.length, 1);
@@ -61,7 +61,7 @@ describe("the prelude of all scripts", () => {
         assert.equal(run.status, 97);
     });
 
-    it("finds the program's own programs where sudo leaves out their folder, before those of the system", () => {
+    it("puts /usr/local/bin first on the PATH if sudo omits it", () => {
         const node = fakeNode();
         node.write("/usr/local/bin/kubeadm", "echo of the program", 0o755);
         const rest = script("kubeadm").render({ NODE: "worker-1" });
@@ -71,7 +71,7 @@ describe("the prelude of all scripts", () => {
         assert.deepEqual(node.calls("kubeadm"), []);
     });
 
-    it("waits until a command succeeds, says so once a minute, and keeps what it said", () => {
+    it("waits until a command succeeds, reports progress once a minute, and keeps the command's output", () => {
         const attempts = "attempt() { echo x >>/etc/attempts; [[ $(wc -l </etc/attempts) == 3 ]] && echo enough; }";
 
         const run = runBody(`${attempts}; wait_for 900 "three attempts" attempt; echo "$LAST_SEEN"`);
@@ -80,13 +80,13 @@ describe("the prelude of all scripts", () => {
         assert.equal(run.stderr, "worker-1: still waiting for three attempts; last seen: nothing\n");
     });
 
-    it("says once a minute only the last line of what it saw", () => {
+    it("shows only the last line of output in a progress message", () => {
         const run = runBody('answer() { printf "one\\ntwo\\n"; false; }; wait_for 900 "an answer" answer || true');
 
         assert.match(run.stderr, /^worker-1: still waiting for an answer; last seen: two\n/);
     });
 
-    it("says how long it waited, for what, and what it saw", () => {
+    it("reports the duration, the condition and the last output when a wait times out", () => {
         const run = runBody('answer() { echo "503"; false; }; wait_for 900 "an answer" answer || echo "gave up"');
 
         assert.equal(
@@ -97,7 +97,7 @@ describe("the prelude of all scripts", () => {
         assert.equal(run.stdout, "gave up\n");
     });
 
-    it("writes a file, and tells whether it was another one", () => {
+    it("writes a file, and returns whether it changed", () => {
         const node = fakeNode();
         const twice = "for text in a a b; do write_file /etc/x/y.conf 0600 $text && echo changed || echo same; done";
 
@@ -107,7 +107,7 @@ describe("the prelude of all scripts", () => {
         assert.deepEqual([node.read("/etc/x/y.conf"), node.mode("/etc/x/y.conf")], ["b\n", "600"]);
     });
 
-    it("fails when a file cannot be written, and leaves what was there", () => {
+    it("fails if a file cannot be written, and keeps the old content", () => {
         const node = fakeNode();
         node.write("/etc/y.conf", "as before\n");
         node.stub("install", 'echo half >"${!#}"; exit 1');
@@ -123,7 +123,7 @@ describe("the prelude of all scripts", () => {
         assert.equal(node.exists("/etc/y.conf.new"), false);
     });
 
-    it("waits for another step of the machine, which may be one that an interrupted run left", () => {
+    it("waits for another step that holds the machine's lock", () => {
         const node = fakeNode();
         node.stub("flock", { nonblock: "exit 1" });
 
@@ -133,7 +133,7 @@ describe("the prelude of all scripts", () => {
         assert.deepEqual(node.calls("flock"), ["flock --nonblock 9", "flock --wait 600 9"]);
     });
 
-    it("says which script hangs when that step does not end", () => {
+    it("reports the lock file if another step never releases it", () => {
         const node = fakeNode();
         node.stub("flock", "exit 1");
 
@@ -143,11 +143,11 @@ describe("the prelude of all scripts", () => {
         assert.equal(run.status, 97);
     });
 
-    it("reports the step's own time limit", async () => {
+    it("reports that the step reached its time limit", async () => {
         const child = spawn("timeout", ["600", "bash", "-s"]);
         let stderr = "";
         child.stderr.on("data", (data: Buffer) => (stderr += data.toString()));
-        // What it does when the time is up, it also does when it is told to end.
+        // On SIGTERM, `timeout` signals the script just as it does at the time limit.
         child.stdout.once("data", () => child.kill());
         child.stdin.end(`NODE=worker-1\n${prelude}\nphase "joining"; while true; do command sleep 0.1; done`);
 
@@ -162,7 +162,7 @@ function runBody(body: string) {
     return fakeNode().run(script(body), { NODE: "worker-1" });
 }
 
-/** A script that is not in the folder: the prelude and this. */
+/** An ad hoc script: the prelude followed by `body`. */
 function script(body: string): Pick<Script, "render"> {
     return { render: ({ NODE }) => `NODE=${String(NODE)}\n${prelude}\n${body}` };
 }

@@ -7,14 +7,14 @@ const mark = "# Written by pulumi-kubeadm.";
 const mirror = '[host."https://mirror.example.com"]';
 const script = new Script("components/node/parts/containerd.sh", "registry-mirror.sh", "containerd-settings.sh");
 
-describe("mirrors of registries", () => {
+describe("registry mirrors", () => {
     let node: FakeNode;
 
     beforeEach(() => {
         node = fakeNode();
     });
 
-    it("are a file for each registry", () => {
+    it("are written to one hosts.toml per registry", () => {
         assert.equal(place({ "docker.io": mirror, "registry.example.com:5000": "" }).stderr, "");
 
         assert.deepEqual(filesOf(node), {
@@ -24,7 +24,7 @@ describe("mirrors of registries", () => {
         assert.equal(node.mode(`${folder}/docker.io/hosts.toml`), "644");
     });
 
-    it("go when they are no longer described, but not what lies beside them or is somebody else's", () => {
+    it("are deleted when no longer configured, while unmanaged files are kept", () => {
         place({ "docker.io": mirror, "quay.io": mirror, "ghcr.io": mirror });
         node.write(`${folder}/quay.io/ca.crt`, "the CA");
         node.write(`${folder}/example.com/hosts.toml`, "server = 'https://example.com'");
@@ -39,7 +39,7 @@ describe("mirrors of registries", () => {
         assert.equal(node.exists(`${folder}/docker.io`), false);
     });
 
-    it("do not take the place of somebody else's", () => {
+    it("do not overwrite an unmanaged hosts.toml", () => {
         node.write(`${folder}/docker.io/hosts.toml`, "server = 'https://example.com'");
 
         const run = place({ "docker.io": mirror });

@@ -7,7 +7,7 @@ import { mockPulumi, valueOf } from "../../../support/mockPulumi";
 import { savedKeys } from "../../../support/savedKeys";
 
 describe("the cloud controller", () => {
-    it("comes before the nodes of a new cluster, and after them in an upgrade", async () => {
+    it("is applied before the nodes of a new cluster, and after the nodes in an upgrade", async () => {
         const first = await update("1.36.4");
         const upgrade = await update("1.37.1", first.facts);
 

@@ -28,7 +28,7 @@ const all = parseAllDocuments(cloudControllerManifest(args)).map((each) => each.
 const pod = all.find(({ kind }) => kind === "DaemonSet")?.spec?.template.spec;
 
 describe("cloudControllerManifest", () => {
-    it("is an account, what it may do, and a pod on each control plane", () => {
+    it("contains a ServiceAccount, its RBAC rules, and a DaemonSet on the control planes", () => {
         assert.deepEqual(
             all.map(({ kind, metadata }) => `${kind} ${metadata.name}`),
             [
@@ -47,13 +47,13 @@ describe("cloudControllerManifest", () => {
         assert.deepEqual(pod.nodeSelector, { "node-role.kubernetes.io/control-plane": "" });
     });
 
-    it("starts before there is a pod network and whatever taints a control plane has", () => {
+    it("uses the host network and tolerates all taints", () => {
         assert.equal(pod?.hostNetwork, true);
         assert.deepEqual(pod.tolerations, [{ operator: "Exists" }]);
     });
 
     Object.keys(kubernetesMinors).forEach((minor) => {
-        it(`runs an image of the same or the previous minor in a cluster of ${minor}, pinned by its digest`, () => {
+        it(`runs an image of the same or the previous minor on Kubernetes ${minor}, pinned by digest`, () => {
             const manifest = cloudControllerManifest({ ...args, kubernetesVersion: `${minor}.4` });
 
             const own = /\/cloud-controller-manager:v1\.(\d+)\.\d+@sha256:[0-9a-f]{64}\b/.exec(manifest)?.[1];
@@ -61,7 +61,7 @@ describe("cloudControllerManifest", () => {
         });
     });
 
-    it("looks after nodes, and neither routes nor load balancers", () => {
+    it("manages nodes, but not routes or load balancers", () => {
         const [container] = pod?.containers ?? [];
         assert.ok(container !== undefined);
         assert.ok(container.args.includes("--controllers=cloud-node-controller,cloud-node-lifecycle-controller"));
@@ -69,7 +69,7 @@ describe("cloudControllerManifest", () => {
         assert.ok(container.args.includes("--configure-cloud-routes=false"));
     });
 
-    it("may delete nodes, and change nothing that is not about nodes or its own lease", () => {
+    it("may delete nodes, but not change Services or read Secrets, and has no wildcard rules", () => {
         const rules = all.find(({ kind }) => kind === "ClusterRole")?.rules ?? [];
         const verbsOf = (resource: string): readonly string[] =>
             rules.find(({ resources }) => resources.includes(resource))?.verbs ?? [];
@@ -81,8 +81,8 @@ describe("cloudControllerManifest", () => {
     });
 });
 
-describe("the policies of addons", () => {
-    it("let control planes read about instances, and change nothing in AWS", () => {
+describe("the IAM policies of addons", () => {
+    it("let control planes describe instances, but change nothing in AWS", () => {
         const actions = actionsOf(cloudControllerPolicy);
 
         assert.ok(actions.includes("ec2:DescribeInstances"));
@@ -92,7 +92,7 @@ describe("the policies of addons", () => {
         );
     });
 
-    it("let nodes pull images, and push none", () => {
+    it("let nodes pull images, but not push them", () => {
         assert.deepEqual(actionsOf(ecrPolicy), [
             "ecr:GetAuthorizationToken",
             "ecr:BatchCheckLayerAvailability",
@@ -103,7 +103,7 @@ describe("the policies of addons", () => {
 });
 
 describe("ecrCredentialProvider", () => {
-    it("has the name of its program in its configuration, as the kubelet wants it", () => {
+    it("is named after its binary in the configuration, as the kubelet requires", () => {
         const config = parse(ecrCredentialProvider.config) as { providers: { name: string; apiVersion: string }[] };
 
         assert.deepEqual(
@@ -120,7 +120,7 @@ describe("ecrCredentialProvider", () => {
         ["public.ecr.aws", false],
         ["registry.k8s.io", false],
     ] as const) {
-        it(`is ${isAsked ? "asked" : "not asked"} for a login of ${host}`, () => {
+        it(`is ${isAsked ? "asked" : "not asked"} for credentials for ${host}`, () => {
             const { providers } = parse(ecrCredentialProvider.config) as { providers: { matchImages: string[] }[] };
             const patterns = providers
                 .flatMap(({ matchImages }) => matchImages)
@@ -133,7 +133,7 @@ describe("ecrCredentialProvider", () => {
         });
     }
 
-    it("is there for both architectures, with a pinned checksum", () => {
+    it("has a download with a pinned checksum for both architectures", () => {
         assert.deepEqual(
             ecrCredentialProvider.downloads.map((line) => line.replace(/ [0-9a-f]{64} /, " pinned ").split(" ")),
             ["amd64", "arm64"].map((each) => {

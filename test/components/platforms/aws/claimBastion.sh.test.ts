@@ -14,7 +14,7 @@ describe("claim-bastion.sh", () => {
         node.stub("uname", "echo aarch64");
     });
 
-    it("notes whose bastion the machine is, once", () => {
+    it("records which cluster owns the bastion, and can be run again", () => {
         const first = node.run(claim, values);
         const second = node.run(claim, values, "update");
 
@@ -23,7 +23,7 @@ describe("claim-bastion.sh", () => {
         assert.equal(node.read(owner), "prod\n");
     });
 
-    it("refuses the bastion of another cluster, and leaves it to that one", () => {
+    it("refuses the bastion of another cluster, and keeps its owner", () => {
         node.write(owner, "staging");
 
         const run = node.run(claim, values);
@@ -34,7 +34,7 @@ describe("claim-bastion.sh", () => {
         assert.equal(node.read(owner).trim(), "staging");
     });
 
-    it("says all that is missing, and notes nothing", () => {
+    it("reports all unmet requirements, and records no owner", () => {
         node.stub("uname", "echo riscv64");
         node.unstub("openssl");
 

@@ -49,7 +49,7 @@ const controller = podOf("Deployment");
 const node = podOf("DaemonSet");
 
 describe("ebsManifest", () => {
-    it("is two accounts, what each may do, the driver with its pods, and a class of volumes", () => {
+    it("contains two ServiceAccounts, their RBAC rules, the CSI driver with its workloads, and a StorageClass", () => {
         assert.deepEqual(
             all.map(({ kind, metadata }) => `${kind} ${metadata.name}`),
             [
@@ -69,7 +69,7 @@ describe("ebsManifest", () => {
         );
     });
 
-    it("runs the controller on the network of control planes, where their role is", () => {
+    it("runs the controller on the host network of control planes, to use their IAM role", () => {
         assert.equal(controller.hostNetwork, true);
         assert.deepEqual(controller.nodeSelector, { "node-role.kubernetes.io/control-plane": "" });
         assert.deepEqual(controller.tolerations, [
@@ -79,7 +79,7 @@ describe("ebsManifest", () => {
         assert.ok(container(controller, "ebs-plugin").args.includes("--k8s-tag-cluster-id=prod"));
     });
 
-    it("opens no port of a control plane to others", () => {
+    it("listens only on the loopback address of a control plane", () => {
         assert.equal(container(controller, "ebs-plugin").livenessProbe?.httpGet.host, "127.0.0.1");
         assert.deepEqual(
             controller.containers.flatMap((each) => each.args.filter((arg) => /endpoint=(?!unix)|port/.test(arg))),
@@ -87,7 +87,7 @@ describe("ebsManifest", () => {
         );
     });
 
-    it("has one controller on a control plane, two when there are more, and needs no third place for an update", () => {
+    it("runs one controller for one control plane and two for more, and updates them without a surge pod", () => {
         const specs = [1, 3, 5].map((controlPlanes) => deploymentOf({ ...args, controlPlanes }).spec);
 
         assert.deepEqual(
@@ -104,7 +104,7 @@ describe("ebsManifest", () => {
         );
     });
 
-    it("runs the controller on control planes with taints of one's own", () => {
+    it("lets the controller tolerate custom control plane taints", () => {
         const own = ["dedicated=control:NoSchedule", "node-role.kubernetes.io/control-plane:NoExecute"];
 
         assert.deepEqual(deploymentOf({ ...args, controlPlaneTaints: own }).spec.template.spec.tolerations, [
@@ -114,7 +114,7 @@ describe("ebsManifest", () => {
         ]);
     });
 
-    it("mounts volumes on every node, which it asks Kubernetes about and not the metadata service", () => {
+    it("runs the node plugin on every node, with metadata from Kubernetes instead of the metadata service", () => {
         const plugin = container(node, "ebs-plugin");
 
         assert.equal(node.hostNetwork, undefined);
@@ -126,11 +126,11 @@ describe("ebsManifest", () => {
         );
     });
 
-    it("leaves room for the disks that a machine has by itself", () => {
+    it("reserves volume attachments for the machine's own disks", () => {
         assert.ok(container(node, "ebs-plugin").args.includes("--reserved-volume-attachments=2"));
     });
 
-    it("is privileged only where volumes are mounted, and sees no more of a machine there", () => {
+    it("runs only the node plugin privileged, and mounts only the host paths that it needs", () => {
         const containers = [...controller.containers, ...node.containers];
 
         assert.deepEqual(
@@ -160,7 +160,7 @@ describe("ebsManifest", () => {
         );
     });
 
-    it("has every mounted volume", () => {
+    it("declares every mounted volume", () => {
         for (const pod of [controller, node]) {
             const names = pod.volumes.map(({ name }) => name);
 
@@ -171,7 +171,7 @@ describe("ebsManifest", () => {
         }
     });
 
-    it("has images by version and digest, each in one version", () => {
+    it("pins each image to one version and digest", () => {
         const images = new Set([...controller.containers, ...node.containers].map(({ image }) => image));
 
         assert.deepEqual(
@@ -183,7 +183,7 @@ describe("ebsManifest", () => {
         assert.equal(images.size, 6);
     });
 
-    it("is no administrator, reads no secrets, and lets the pods on nodes change nothing", () => {
+    it("grants no admin rights or access to Secrets, and only read access to the node plugin", () => {
         const rules = all.flatMap((each) => each.rules ?? []);
         const ofNode = all.find(({ kind, metadata }) => kind === "ClusterRole" && metadata.name === "ebs-csi-node");
 
@@ -199,7 +199,7 @@ describe("ebsManifest", () => {
         );
     });
 
-    it("has a class of encrypted gp3 volumes in the zone of their pod, which nobody gets without asking", () => {
+    it("has a non-default StorageClass for encrypted gp3 volumes in the pod's zone", () => {
         const { metadata, ...fields } = all.find(({ kind }) => kind === "StorageClass") ?? assert.fail();
 
         assert.deepEqual(fields, {
@@ -226,7 +226,7 @@ describe("ebsPolicy", () => {
         })),
     );
 
-    it("changes only volumes that this cluster's driver made, at instances of this cluster", () => {
+    it("allows changes only to volumes that this cluster's driver created, and on this cluster's instances", () => {
         const made = "ec2:ResourceTag/ebs.csi.aws.com/cluster-name prod";
         const instance = "ec2:ResourceTag/kubernetes.io/cluster/prod owned";
 
@@ -247,7 +247,7 @@ describe("ebsPolicy", () => {
         );
     });
 
-    it("reads what has no resources to name", () => {
+    it("allows Describe actions on all resources, because they cannot be scoped", () => {
         assert.deepEqual(
             allowed.filter(({ text }) => text.startsWith("ec2:Describe")).map(({ text }) => text),
             [

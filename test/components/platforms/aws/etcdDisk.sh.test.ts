@@ -27,7 +27,7 @@ describe("etcd-disk.sh", () => {
         });
     });
 
-    it("gives etcd the one volume that is empty, at this boot and every other", () => {
+    it("formats the empty EBS volume, mounts it for etcd, and adds it to fstab", () => {
         assert.equal(node.run(script, values).stderr, "");
 
         assert.deepEqual(node.calls("mkfs"), ["mkfs.ext4 -q /dev/nvme2n1"]);
@@ -38,21 +38,21 @@ describe("etcd-disk.sh", () => {
         assert.deepEqual(node.calls("mount "), [`mount ${node.path("/var/lib/etcd")}`]);
     });
 
-    it("leaves an empty folder that only root reads, which is what kubeadm takes", () => {
+    it("leaves the folder empty, as kubeadm requires, and readable only by root", () => {
         node.run(script, values);
 
         assert.deepEqual(node.calls("rmdir"), [`rmdir ${node.path("/var/lib/etcd")}/lost+found`]);
         assert.deepEqual(node.calls("chmod"), [`chmod 0700 ${node.path("/var/lib/etcd")}`]);
     });
 
-    it("changes nothing when the disk is there already", () => {
+    it("formats nothing if the disk is already mounted", () => {
         node.stub("mountpoint");
 
         assert.equal(node.run(script, values).status, 0);
         assert.deepEqual(node.calls("mkfs"), []);
     });
 
-    it("formats no disk that holds something, and says which disks it saw", () => {
+    it("refuses to format a disk that has a file system, and lists the disks it found", () => {
         node.stub("lsblk", {
             MODEL: "echo '/dev/nvme0n1 disk Amazon Elastic Block Store'",
             FSTYPE: "echo '/dev/nvme0n1 xfs'",

@@ -13,7 +13,7 @@ const aws = {
 };
 const small = { controlPlaneNodes: 1, workerNodes: 2 };
 
-describe("the subnets of a VPC that was there", () => {
+describe("the subnets of an existing VPC", () => {
     const privateSubnets = ["subnet-1a", "subnet-1b"];
     const publicSubnets = ["subnet-2a", "subnet-2b"];
     const otherSubnets = ["subnet-2a", "subnet-3b"];
@@ -77,7 +77,7 @@ describe("the subnets of a VPC that was there", () => {
         });
     }
 
-    it("are not compared where an earlier version of the program did not record them", () => {
+    it("are not compared if an earlier release did not record them", () => {
         const { awsPrivateSubnets, awsPublicSubnets, ...before } = clusterOf(inVpc({ publicSubnets }));
 
         assert.deepEqual([awsPrivateSubnets, awsPublicSubnets], ["subnet-1a, subnet-1b", "subnet-2a, subnet-2b"]);
@@ -92,7 +92,7 @@ describe("the machines of a cluster on AWS", () => {
     const machines = (awsMachines: Record<string, unknown>, given: Record<string, unknown> = {}): ClusterFacts =>
         clusterOf({ ...small, awsMachines, ...given });
 
-    it("are recorded by their type, and that they are spot instances", () => {
+    it("are recorded with their instance type and whether they are spot instances", () => {
         assert.deepEqual(machines({ worker: { type: "m7g.large", spot: true } }).sizes, {
             "control-plane-1": "t4g.medium",
             "worker-1": "m7g.large spot",
@@ -101,13 +101,13 @@ describe("the machines of a cluster on AWS", () => {
         });
     });
 
-    it("are no bastion that was there", () => {
+    it("do not include an existing bastion", () => {
         const awsVpc = { id: "vpc-1a", privateSubnets: ["subnet-1a", "subnet-1b"] };
 
         assert.equal("bastion" in (machines({}, { awsVpc, ...existingBastion }).sizes ?? {}), false);
     });
 
-    it("have another bastion for another type of it, which is told", () => {
+    it("include the bastion, which is reported as replaced when its type changes", () => {
         const [before, after] = [machines({}), machines({ bastion: { type: "t4g.large" } })];
         const { bastion, ...nodes } = before.sizes ?? {};
 
@@ -117,7 +117,7 @@ describe("the machines of a cluster on AWS", () => {
         assert.deepEqual(effectLines({ ...before, sizes: nodes }, after), []);
     });
 
-    it("become others when they are to be spot instances, or no longer", () => {
+    it("are replaced when they switch to or from spot instances", () => {
         const others =
             "worker-1, worker-2: another machine joins first, then the old node is drained and removed (awsMachines)";
         const [before, after] = [machines({}), machines({ worker: { spot: true } })];
@@ -127,7 +127,7 @@ describe("the machines of a cluster on AWS", () => {
         assert.deepEqual(validateUpdate(before, after), []);
     });
 
-    it("do not become spot instances in an upgrade", () => {
+    it("cannot switch to spot instances during an upgrade", () => {
         const from = machines({}, { kubernetesVersion: "1.37.0" });
 
         assert.deepEqual(validateUpdate(from, machines({ worker: { spot: true } })), [
@@ -152,7 +152,7 @@ describe("the disks of machines on AWS", () => {
         });
     });
 
-    it("do not become smaller", () => {
+    it("cannot shrink", () => {
         assert.deepEqual(validateUpdate(large, disks({ batch: { disk: 60 } })), [
             "awsMachines: batch: disk: cannot change from 100 GiB to 60, because the volumes of batch-1, batch-2 cannot shrink; " +
                 'restore the previous value, or add these machines to the "replace" list in the same edit, ' +
@@ -163,13 +163,13 @@ describe("the disks of machines on AWS", () => {
         ]);
     });
 
-    it("are smaller on other machines", () => {
+    it("can be smaller on replacement machines", () => {
         const smaller = disks({ batch: { type: "m7g.large", disk: 60 } });
 
         assert.deepEqual(validateUpdate(large, { ...smaller, generations: { bastion: 1 } }), []);
     });
 
-    it("grow in place, and with them file systems at the next boot, but for machines that others come in the place of", () => {
+    it("grow in place unless the machine is replaced, and their file systems grow at the next boot", () => {
         const larger = disks({ "control-plane": { disk: 60 }, batch: { disk: 200 }, bastion: { disk: 32 } });
 
         assert.deepEqual(validateUpdate(large, larger), []);
@@ -180,7 +180,7 @@ describe("the disks of machines on AWS", () => {
         ]);
     });
 
-    it("are not compared where an earlier version of the program did not record them", () => {
+    it("are not compared if an earlier release did not record them", () => {
         const { disks: recorded, ...before } = large;
 
         assert.notEqual(recorded, undefined);

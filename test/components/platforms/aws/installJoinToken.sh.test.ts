@@ -13,7 +13,7 @@ describe("install-join-token.sh", () => {
         node = fakeNode();
     });
 
-    it("leaves the program and a timer that runs it twice an hour, and runs it at once", () => {
+    it("installs the script with a timer that runs it twice an hour, and runs it immediately", () => {
         const run = install("the program");
 
         assert.equal(run.stderr, "");
@@ -28,7 +28,7 @@ describe("install-join-token.sh", () => {
         ]);
     });
 
-    it("changes nothing when it is as described", () => {
+    it("changes nothing when already up to date", () => {
         install("the program");
         const before = node.calls().length;
 
@@ -38,7 +38,7 @@ describe("install-join-token.sh", () => {
         assert.deepEqual(node.calls().slice(before), ["systemctl is-active --quiet pulumi-kubeadm-join-token.timer"]);
     });
 
-    it("takes both away when no pool needs them", () => {
+    it("removes the script and the timer when no pool needs them", () => {
         install("the program");
 
         const run = install("");
@@ -50,7 +50,7 @@ describe("install-join-token.sh", () => {
         );
     });
 
-    it("does nothing where there never was one", () => {
+    it("does nothing if the timer is neither needed nor installed", () => {
         const run = install("");
 
         assert.equal(run.stdout + run.stderr, "");

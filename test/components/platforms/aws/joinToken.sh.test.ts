@@ -17,7 +17,7 @@ describe("join-token.sh", () => {
         node.stub("kubeadm", "echo abcdef.0123456789abcdef");
     });
 
-    it("makes a token that lives for an hour, and puts it into the parameter", () => {
+    it("creates a token that expires in an hour, and writes it to the SSM parameter", () => {
         const before = Date.now();
 
         const run = hand();
@@ -38,7 +38,7 @@ describe("join-token.sh", () => {
         assert.doesNotMatch(node.calls().join("\n"), /0123456789abcdef/);
     });
 
-    it("revokes what was handed over more than five minutes ago, and nothing that another control plane just did", () => {
+    it("revokes tokens older than five minutes, but not one that another control plane just published", () => {
         const now = Date.parse("2026-11-21T12:00:00Z");
         const list = [
             [40, "bootstrap-token-oldest"],
@@ -63,7 +63,7 @@ describe("join-token.sh", () => {
         );
     });
 
-    it("takes a token back that it could not hand over, and keeps the earlier ones", () => {
+    it("revokes a token that it could not publish, and keeps the earlier ones", () => {
         node.stub(
             "curl",
             'case $line in *PutParameter*) echo \'{"__type":"AccessDeniedException"}\' >&2; exit 22 ;; *) echo x ;; esac',
@@ -81,7 +81,7 @@ describe("join-token.sh", () => {
         );
     });
 
-    it("does nothing on a machine that is no control plane yet, and is tried again", () => {
+    it("fails without changes before the control plane has joined, so that systemd retries", () => {
         node.remove("/etc/kubernetes/pulumi-kubeadm/member");
 
         const run = hand();

@@ -57,14 +57,14 @@ describe("the permissions that a cluster needs", () => {
     ];
 
     for (const { title, given, expected } of cases) {
-        it(`are of these types ${title}`, () => {
+        it(`cover the expected resource types ${title}`, () => {
             const types = new Set(permissionsOf(aws(given)).map(({ type }) => type));
 
             assert.deepEqual([...types].sort(), expected.map((type) => `aws:${type}`).sort());
         });
     }
 
-    it("change something, and are each named once for a type", () => {
+    it("include only write actions, each listed once per resource", () => {
         const all = permissionsOf(aws({ workerPools: { batch: { autoscaling: { min: 0, max: 3 } } } }));
         const actions = all.flatMap((each) => each.actions);
 
@@ -78,7 +78,7 @@ describe("the permissions that a cluster needs", () => {
         assert.equal(new Set(asked).size, asked.length);
     });
 
-    it("are those to tag each type of EC2 that is made with tags", () => {
+    it("include ec2:CreateTags for every tagged EC2 resource type", () => {
         const workerPools = { batch: { autoscaling: { min: 0, max: 3 } } };
 
         const tagged = permissionsOf(aws({ etcd: "external", workerPools }))
@@ -92,7 +92,7 @@ describe("the permissions that a cluster needs", () => {
         );
     });
 
-    it("are those of a change too, on what AWS checks them with", () => {
+    it("include actions for updates, each with the resource that AWS checks it against", () => {
         const all = permissionsOf(aws({ awsMachines: { worker: { spot: true } } }));
         const exampleOf = (action: string) => all.find(({ actions }) => actions.includes(action))?.example;
 
@@ -106,14 +106,14 @@ describe("the permissions that a cluster needs", () => {
         );
     });
 
-    it("are those to end the instances of a pool too", () => {
+    it("include the action needed to terminate a pool's instances", () => {
         const all = permissionsOf(aws({ workerPools: { batch: { autoscaling: { min: 0, max: 3 } } } }));
         const group = all.find(({ type }) => type === "aws:autoscaling/group");
 
         assert.ok(group?.actions.includes("autoscaling:SetInstanceProtection"));
     });
 
-    it("have nothing of spot instances where no machine is one", () => {
+    it("include no spot actions if there are no spot instances", () => {
         const actions = permissionsOf(aws()).flatMap((each) => each.actions);
 
         assert.deepEqual(
@@ -122,7 +122,7 @@ describe("the permissions that a cluster needs", () => {
         );
     });
 
-    it("are of the service whose resource stands for their type", () => {
+    it("belong to the same service as their example resource", () => {
         const all = permissionsOf(aws({ workerPools: { batch: { autoscaling: { min: 0, max: 3 } } } }));
 
         assert.deepEqual(
@@ -132,8 +132,8 @@ describe("the permissions that a cluster needs", () => {
     });
 });
 
-describe("a look at the caller's permissions", () => {
-    it("asks for the role behind a session, what it may do with resources as they will be", async () => {
+describe("the IAM permission check", () => {
+    it("simulates the session's role against example ARNs of the planned resources", async () => {
         const asked: Record<string, unknown>[] = [];
         await mockPulumi({
             results: awsResults({
@@ -174,7 +174,7 @@ describe("a look at the caller's permissions", () => {
         ]);
     });
 
-    it("asks of services without a region as requests to them are made, in us-east-1", async () => {
+    it("simulates global services in us-east-1, where their requests are sent", async () => {
         const regions: Record<string, unknown> = {};
         await mockPulumi({
             results: awsResults({
@@ -196,7 +196,7 @@ describe("a look at the caller's permissions", () => {
         });
     });
 
-    it("tells what is refused from what depends on more than is known", async () => {
+    it("distinguishes denied actions from those that depend on unknown condition keys", async () => {
         await mockPulumi({
             results: awsResults({ [simulate]: (inputs) => ({ results: decide(inputs) }) }),
         });
@@ -215,7 +215,7 @@ describe("a look at the caller's permissions", () => {
         );
     });
 
-    it("says in one line that the caller may not ask, and refuses nothing", async () => {
+    it("only warns, in one line, if the caller may not use the policy simulator", async () => {
         const refused = () => {
             // The user sees only the message of the engine's error.
             throw Object.assign(new Error(), { details: "AccessDenied:\n  iam:SimulatePrincipalPolicy" });
@@ -231,7 +231,7 @@ describe("a look at the caller's permissions", () => {
         );
     });
 
-    it("does not believe a simulator that denies what every preview does", async () => {
+    it("ignores a simulator that denies an action that every preview calls", async () => {
         const denyAll = ({ actionNames }: Record<string, unknown>) => ({
             results: (actionNames as string[]).map((actionName) => ({
                 actionName,
@@ -251,7 +251,7 @@ describe("a look at the caller's permissions", () => {
         );
     });
 
-    it("has nothing to say of a caller who may do all", () => {
+    it("reports nothing if the caller has all permissions", () => {
         const seen: PermissionCheck = { caller: "arn", refused: [], unclear: { actions: [], keys: [] } };
 
         assert.equal(uncheckedPermissions(seen), undefined);

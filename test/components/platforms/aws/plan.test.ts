@@ -14,15 +14,15 @@ describe("the subnets of a VPC", () => {
         ]);
     });
 
-    it("stay where they are when a zone comes to the end", () => {
+    it("keep their CIDRs when a zone is appended", () => {
         assert.deepEqual(planSubnets("10.0.0.0/16", zones).slice(0, 2), planSubnets("10.0.0.0/16", zones.slice(0, 2)));
     });
 
-    it("have room for the machines that they are said to have", () => {
+    it("have room for 59 machines per zone in a /24", () => {
         assert.equal(zoneCapacity("10.0.0.0/24"), 59);
     });
 
-    it("lie in the VPC, apart from each other, each of a size that AWS takes", () => {
+    it("are inside the VPC, do not overlap, and have sizes that AWS accepts", () => {
         const vpc = fc.record({ prefix: fc.integer({ min: 16, max: 24 }), place: fc.integer({ min: 0, max: 255 }) });
         fc.assert(
             fc.property(vpc, fc.integer({ min: 1, max: 3 }), ({ prefix, place }, count) => {
@@ -54,7 +54,7 @@ describe("the zone of a machine", () => {
         );
     });
 
-    it("spreads control planes evenly, and losing one zone of three never takes the quorum", () => {
+    it("spreads control planes evenly, so that quorum survives the loss of one of three zones", () => {
         fc.assert(
             fc.property(fc.constantFrom(1, 3, 5, 7), fc.integer({ min: 2, max: 3 }), (count, zoneCount) => {
                 const used = zones.slice(0, zoneCount);
@@ -66,7 +66,7 @@ describe("the zone of a machine", () => {
         );
     });
 
-    it("cannot be told of a machine without a number", () => {
+    it("cannot be derived from a name without a number", () => {
         assert.throws(() => zoneOf("bastion", zones), {
             message: "bastion does not end in a number, so its zone cannot be derived",
         });
@@ -84,7 +84,7 @@ describe("the machines of platform aws", () => {
         awsMachines: { batch: { type: "m7g.xlarge", disk: 100, spot: true }, bastion: { type: "t4g.nano" } },
     });
 
-    it("are small and on demand unless their pool says otherwise", () => {
+    it("are small on-demand instances unless their pool overrides that", () => {
         assert.deepEqual(
             nodeSpecs(config, { "worker-1": 2 }).map(
                 ({ name, role, pool, instanceType, diskGibibytes, isSpot, generation }) =>
@@ -111,7 +111,7 @@ describe("the machines of platform aws", () => {
         });
     });
 
-    it("have other types on other processors", () => {
+    it("have different default instance types on amd64", () => {
         const amd64 = { ...config, awsArchitecture: "amd64", awsMachines: {} } as const;
 
         assert.deepEqual(

@@ -17,7 +17,7 @@ const existing = {
 };
 
 describe("platform aws", () => {
-    describe("of one control plane and one worker in two zones", () => {
+    describe("with one control plane and one worker in two zones", () => {
         let engine: MockPulumi;
         let platform: Platform;
 
@@ -25,7 +25,7 @@ describe("platform aws", () => {
             ({ engine, platform } = await make(small));
         });
 
-        it("is made of these resources", async () => {
+        it("creates the expected resources", async () => {
             assert.deepEqual(await treeOf(engine), {
                 "": ["Aws machines", "RandomId stack-data"],
                 machines: [
@@ -84,7 +84,7 @@ describe("platform aws", () => {
             });
         });
 
-        it("has a rule on each side that AWS keeps closed, with its ports and its reason", async () => {
+        it("has the required ingress and egress rules, each with its ports and a description", async () => {
             assert.deepEqual(
                 (await engine.resources())
                     .filter(({ type }) => /SecurityGroup(In|E)gressRule$/.test(type))
@@ -121,7 +121,7 @@ describe("platform aws", () => {
             );
         });
 
-        it("has a load balancer that passes TLS through to what is ready, and sends nobody back to himself", async () => {
+        it("has a load balancer that passes TLS through to ready API servers, and supports hairpin connections", async () => {
             const [balancer, targets, listener, attachment] = await Promise.all(
                 [
                     "aws:lb/loadBalancer:LoadBalancer",
@@ -167,7 +167,7 @@ describe("platform aws", () => {
             assert.equal(attachment?.inputs.targetId, "machines-control-plane-1-id");
         });
 
-        it("has a name for the API server inside the VPC, which is a zone of its own", async () => {
+        it("has a DNS name for the API server in a dedicated private zone", async () => {
             const zone = await only(engine, "aws:route53/zone:Zone");
             const record = await only(engine, "aws:route53/record:Record");
 
@@ -199,12 +199,12 @@ describe("platform aws", () => {
             );
         });
 
-        it("has no load balancer of the program's own, and says when an API server may end", () => {
+        it("runs no HAProxy, and sets a shutdown delay on the API servers", () => {
             assert.deepEqual(platform.loadBalancers, []);
             assert.deepEqual(platform.apiServerExtraArgs, { "shutdown-delay-duration": "20s" });
         });
 
-        it("has a control plane that only the program ends, with a disk for etcd", async () => {
+        it("has a control plane with termination protection and a disk for etcd", async () => {
             const { inputs, options } = await instanceOf(engine, "control-plane-1");
 
             assert.deepEqual(without(inputs, "userData", "tags", "rootBlockDevice", "ebsBlockDevices"), {
@@ -232,13 +232,13 @@ describe("platform aws", () => {
             assert.deepEqual(options.replaceOnChanges, ["instanceType"]);
         });
 
-        it("keeps a machine to which Kubernetes attached volumes", async () => {
+        it("does not replace a machine when Kubernetes attaches volumes to it", async () => {
             const { options } = await instanceOf(engine, "worker-1");
 
             assert.deepEqual(options.ignoreChanges, ["ebsBlockDevices"]);
         });
 
-        it("makes a machine when the network lets it get its packages", async () => {
+        it("creates a machine only after the route and egress rule that it needs to download packages", async () => {
             const { options } = await instanceOf(engine, "worker-1");
             const names = options.dependsOn.map(nameOf);
 
@@ -246,7 +246,7 @@ describe("platform aws", () => {
             assert.ok(names.includes("machines-allow-worker-to-anybody-all-out"));
         });
 
-        it("keeps the user data, which has the host key, secret", async () => {
+        it("marks the user data as secret, because it contains the host key", async () => {
             const instance = await instanceOf(engine, "worker-1");
             const stash = await engine.resource("machines-worker-1-user-data");
 
@@ -256,7 +256,7 @@ describe("platform aws", () => {
             assert.equal(stash.isSecret("input"), true);
         });
 
-        it("reaches every machine over the bastion, with the host key of both pinned", async () => {
+        it("connects to machines through the bastion, with both host keys pinned", async () => {
             const [worker] = platform.machines.filter(({ role }) => role === "worker");
             const { host, hostKey, proxy } = worker?.connection ?? {};
             const values = [host, hostKey, proxy?.host, proxy?.hostKey, platform.admin.connection.proxy];
@@ -278,7 +278,7 @@ describe("platform aws", () => {
             );
         });
 
-        it("tells Kubernetes which instance a node is, and where", async () => {
+        it("sets a node's provider ID, and its instance type and topology labels", async () => {
             const [, worker] = platform.machines;
 
             assert.deepEqual(await valueOf(pulumi.output(worker?.kubeletArgs)), {
@@ -291,7 +291,7 @@ describe("platform aws", () => {
             });
         });
 
-        it("gives its roles no permission", async () => {
+        it("attaches no policies to its IAM roles", async () => {
             const types = (await engine.resources()).map(({ type }) => type);
 
             assert.deepEqual(
@@ -300,7 +300,7 @@ describe("platform aws", () => {
             );
         });
 
-        it("registers the same in a preview", async () => {
+        it("registers the same resources in a preview", async () => {
             const made = (await engine.resources()).map(({ urn }) => urn);
 
             const previewed = await make(small, {}, true);
@@ -312,7 +312,7 @@ describe("platform aws", () => {
         });
     });
 
-    it("of five control planes in three zones spreads them, with a way out in each zone", async () => {
+    it("spreads five control planes over three zones, with a NAT gateway in each", async () => {
         const { engine, platform } = await make({ awsZones: zones, controlPlaneNodes: 5, workerNodes: 4 });
 
         const subnets = await Promise.all(
@@ -346,7 +346,7 @@ describe("platform aws", () => {
         );
     });
 
-    it("in a VPC that is there makes no part of a network", async () => {
+    it("creates no network resources in an existing VPC", async () => {
         const { engine } = await make(existing, anyVpc);
         const tree = await treeOf(engine);
 
@@ -357,7 +357,7 @@ describe("platform aws", () => {
         assert.deepEqual(new Set(groups.map(({ inputs }) => inputs.vpcId)), new Set(["vpc-1a"]));
     });
 
-    describe("with a bastion that is there", () => {
+    describe("with an existing bastion", () => {
         const privateOnly = { ...existing, awsVpc: { ...existing.awsVpc, publicSubnets: [] } };
         let engine: MockPulumi;
         let platform: Platform;
@@ -366,7 +366,7 @@ describe("platform aws", () => {
             ({ engine, platform } = await make({ ...privateOnly, ...existingBastion, awsAllowedCidrs: [] }, anyVpc));
         });
 
-        it("makes none, and no door of its own", async () => {
+        it("creates no bastion, no Elastic IP and no rule for a specific CIDR", async () => {
             const made = (await engine.resources()).filter(({ type }) => /(ec2|vpc)\//.test(type));
 
             assert.deepEqual(
@@ -379,11 +379,11 @@ describe("platform aws", () => {
             );
         });
 
-        it("lets its security group in to SSH of each machine and to the API server", async () => {
+        it("allows the bastion's security group to reach SSH on every machine, and the API server", async () => {
             assert.deepEqual(await waysInOf(engine, "sg-0b1"), ["control-plane 22", "load-balancer 6443", "worker 22"]);
         });
 
-        it("lets the network in that it comes from, and etcdctl where etcd has machines of its own", async () => {
+        it("allows the bastion's CIDR to reach SSH, the API server and external etcd", async () => {
             const awsBastion = { ...existingBastion.awsBastion, from: "10.9.0.7/32" };
             const other = await make({ ...existing, ...existingBastion, awsBastion, etcd: "external" }, anyVpc);
 
@@ -396,7 +396,7 @@ describe("platform aws", () => {
             ]);
         });
 
-        it("is reached with its own pinned host key and secret key, and so is everything over it", async () => {
+        it("uses the bastion's pinned host key and secret private key, both directly and as a jump host", async () => {
             const [worker] = platform.machines.filter(({ role }) => role === "worker");
             const { proxy } = worker?.connection ?? {};
             const { host, user, hostKey } = existingBastion.awsBastion;
@@ -415,7 +415,7 @@ describe("platform aws", () => {
             );
         });
 
-        it("is claimed for this cluster before any machine is made", async () => {
+        it("claims the bastion for this cluster before creating machines", async () => {
             const claim = await engine.resource("machines-bastion");
 
             assert.match(String(claim.inputs.stdin), /^CLUSTER='dev'$/m);
@@ -423,7 +423,7 @@ describe("platform aws", () => {
             assert.ok((await instanceOf(engine, "worker-1")).options.dependsOn.includes(claim.urn));
         });
 
-        it("shows its key to nobody who reads the state or a preview", async () => {
+        it("does not expose the bastion's private key in the state or a preview", async () => {
             const open = (await engine.resources()).filter(
                 (each) =>
                     JSON.stringify(without(each.inputs, "connection")).includes("BEGIN OPENSSH") &&
@@ -434,7 +434,7 @@ describe("platform aws", () => {
         });
     });
 
-    it("with etcd on machines of its own gives those the volume, a group and a role", async () => {
+    it("gives external etcd machines the etcd volume, a security group and an IAM role", async () => {
         const { engine } = await make({ ...small, etcd: "external", etcdNodes: 3 });
 
         const { inputs } = await instanceOf(engine, "etcd-1");
@@ -455,7 +455,7 @@ describe("platform aws", () => {
         );
     });
 
-    it("gives each member of external etcd an interface of its own, and reaches it by that one's address", async () => {
+    it("gives each external etcd member a dedicated network interface, and connects to its address", async () => {
         const { engine, platform } = await make({ ...small, etcd: "external", etcdNodes: 3 });
 
         const { inputs } = await ofType(engine, "machines-etcd-2", "aws:ec2/networkInterface:NetworkInterface");
@@ -475,7 +475,7 @@ describe("platform aws", () => {
         assert.equal((await treeOf(engine))["AwsMachine machines-worker-1"]?.length, machineOf("worker-1").length);
     });
 
-    it("makes nodes after the cluster's data, and anew with others, but not the bastion", async () => {
+    it("creates nodes after the cluster data resource, and replaces them, but not the bastion, on a restore", async () => {
         const engine = await mockPulumi({ outputs: awsOutputs, results: awsResults() });
         const records = { hosts: {}, generations: {}, restore: { ...neverRestored, origin: "1: a.db" } };
 
@@ -487,14 +487,14 @@ describe("platform aws", () => {
         assert.equal((await instanceOf(engine, "bastion")).options.replacementTrigger, "0");
     });
 
-    it("has spot instances in the pools that say so", async () => {
+    it("uses spot instances only in pools that set `spot`", async () => {
         const { engine } = await make({ ...small, awsMachines: { worker: { spot: true } } });
 
         assert.deepEqual((await instanceOf(engine, "worker-1")).inputs.instanceMarketOptions, { marketType: "spot" });
         assert.equal("instanceMarketOptions" in (await instanceOf(engine, "control-plane-1")).inputs, false);
     });
 
-    it("makes another machine of one that is to be a spot instance, or no longer", async () => {
+    it("replaces a machine that switches to or from a spot instance", async () => {
         const { engine } = await make({ ...small, awsMachines: { worker: { spot: true } } });
 
         assert.deepEqual(await triggersOf(engine, "worker-1"), [
@@ -505,7 +505,7 @@ describe("platform aws", () => {
         assert.equal((await instanceOf(engine, "worker-1")).options.deleteBeforeReplace, false);
     });
 
-    it("with a public endpoint has a second load balancer, on the public side and for the same machines", async () => {
+    it("adds an internet-facing load balancer for a public endpoint", async () => {
         const { engine, platform } = await make({ ...small, awsPublicEndpoint: true });
         const { inputs } = await ofType(engine, "machines-api-public", "aws:lb/loadBalancer:LoadBalancer");
 
@@ -523,7 +523,7 @@ describe("platform aws", () => {
         });
     });
 
-    it("gives a machine that is asked to be another one the newest image, and others keep theirs", async () => {
+    it("refreshes the image only of a machine whose replacement was requested", async () => {
         const { engine } = await make(small, {}, false, { "worker-1": 2 });
 
         assert.deepEqual(await triggersOf(engine, "worker-1"), [
@@ -538,7 +538,7 @@ describe("platform aws", () => {
         ]);
     });
 
-    it("refuses what AWS cannot give before it registers anything", async () => {
+    it("fails the preflight check before it registers any AWS resource", async () => {
         const engine = await mockPulumi({
             outputs: awsOutputs,
             results: awsResults({ "aws:servicequotas/getServiceQuota:getServiceQuota": () => ({ value: 5 }) }),
@@ -551,7 +551,7 @@ describe("platform aws", () => {
         assert.deepEqual(await registered(engine), ["stack-data"]);
     });
 
-    describe("whose first update failed when there were machines with disks of 40 GiB", () => {
+    describe("after a failed first update that created machines with 40 GiB disks", () => {
         const machines = {
             "aws:ec2/getInstances:getInstances": () => ({ ids: ["worker-1", "control-plane-1"] }),
             "aws:ec2/getInstance:getInstance": ({ instanceId }: Record<string, unknown>) => ({
@@ -561,14 +561,14 @@ describe("platform aws", () => {
             }),
         };
 
-        it("refuses smaller ones, which AWS does not make of them", async () => {
+        it("refuses smaller disks, because EBS volumes cannot shrink", async () => {
             await assert.rejects(
                 make({ ...small, awsMachines: { worker: { disk: 20 } } }, machines),
                 /has 1 problem:\n {2}awsMachines: worker: disk: cannot change from 40 GiB to 20, because the volume of worker-1 cannot shrink; /,
             );
         });
 
-        it("takes larger ones, and any for a machine that becomes another one", async () => {
+        it("accepts larger disks, and any size for a machine that is replaced", async () => {
             const awsMachines = { worker: { disk: 20, type: "t4g.large" }, "control-plane": { disk: 60 } };
 
             const { engine } = await make({ ...small, awsMachines }, machines);
@@ -589,7 +589,7 @@ describe("platform aws", () => {
         }),
     };
 
-    it("refuses what the caller may not do, with all else that AWS cannot give", async () => {
+    it("reports missing IAM permissions together with other preflight problems", async () => {
         const engine = await mockPulumi({
             outputs: awsOutputs,
             results: awsResults({
@@ -605,7 +605,7 @@ describe("platform aws", () => {
         assert.deepEqual(await registered(engine), ["stack-data"]);
     });
 
-    it("of a cluster that is there is looked after by who may not make one", async () => {
+    it("lets a caller who may not create a cluster update an existing one", async () => {
         const engine = await mockPulumi({ outputs: awsOutputs, results: awsResults(mayNotMakeVpcs) });
         const records = { hosts: {}, generations: {}, restore: neverRestored, exists: true };
 
@@ -614,7 +614,7 @@ describe("platform aws", () => {
         assert.notDeepEqual(await registered(engine), ["stack-data"]);
     });
 
-    it("of any configuration protects every instance, and opens nothing but what is named", async () => {
+    it("hardens every instance and admits only the configured CIDRs, for any configuration", async () => {
         const anyConfig = fc.record({
             controlPlaneNodes: fc.constantFrom(1, 3),
             workerNodes: fc.integer({ min: 0, max: 2 }),

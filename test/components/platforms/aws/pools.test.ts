@@ -31,7 +31,7 @@ const types = {
 };
 
 describe("AwsPools", () => {
-    it("are a parameter, who may do what with it, and for each pool a template and a group", async () => {
+    it("consist of an SSM parameter, IAM policies, and a launch template and Auto Scaling group per pool", async () => {
         const engine = await make([gpu, general]);
 
         const all = (await engine.resources()).map(({ type, name }) => `${name}: ${type.replace(/^.*:/, "")}`);
@@ -58,7 +58,7 @@ describe("AwsPools", () => {
         ]);
     });
 
-    it("let control planes write the token and instances read it, and nobody else anything", async () => {
+    it("let control planes only write the token, and instances only read it", async () => {
         const engine = await make([gpu]);
         const arn = "arn of pools-join-token";
 
@@ -77,7 +77,7 @@ describe("AwsPools", () => {
         assert.deepEqual(parameter.options.ignoreChanges, ["value"]);
     });
 
-    it("make instances that are encrypted, keep their role from pods, and know their cluster", async () => {
+    it("launch instances with encrypted disks, cluster tags, and an IAM role that pods cannot use", async () => {
         const engine = await make([gpu]);
 
         const { inputs } = await find(engine, types.template, "gpu");
@@ -111,7 +111,7 @@ describe("AwsPools", () => {
         });
     });
 
-    it("are groups over all zones, which are renewed with new instances first and found by the cluster autoscaler", async () => {
+    it("span all zones, launch new instances first in a refresh, and are tagged for the cluster autoscaler", async () => {
         const engine = await make([gpu]);
 
         const { inputs, options } = await find(engine, types.group, "gpu");
@@ -156,7 +156,7 @@ describe("AwsPools", () => {
         assert.ok(options.dependsOn.some((urn) => urn.endsWith("::control-plane-1-membership")));
     });
 
-    it("wait until a new instance says that it has joined, and take another when it does not", async () => {
+    it("wait for a new instance to report that it has joined, and replace it if it does not", async () => {
         const engine = await make([gpu]);
 
         const { inputs } = await find(engine, "aws:autoscaling/lifecycleHook:LifecycleHook", "gpu");
@@ -173,13 +173,13 @@ describe("AwsPools", () => {
         assert.equal((await engine.resource("gpu-complete-launch")).inputs["role"], "name of pools");
     });
 
-    it("keep a group that was made without the hook of its first instances", async () => {
+    it("do not replace a group that was created without the initial lifecycle hook", async () => {
         const { options } = await find(await make([gpu]), types.group, "gpu");
 
         assert.deepEqual(options.ignoreChanges, ["initialLifecycleHooks"]);
     });
 
-    it("keep the image that their instances were born with", async () => {
+    it("keep the image that they were created with", async () => {
         const engine = await make([gpu]);
 
         const birth = await engine.resource("gpu-birth");
@@ -207,7 +207,7 @@ describe("AwsPools", () => {
         });
     });
 
-    it("hand over tokens from every control plane, and no longer when there is no pool", async () => {
+    it("publish join tokens from control planes only while there is a pool", async () => {
         const stdin = async (engine: MockPulumi): Promise<string> =>
             String((await engine.resource("control-plane-1-join-token")).inputs["stdin"]);
 
@@ -218,7 +218,7 @@ describe("AwsPools", () => {
         assert.deepEqual(names, ["control-plane-1-join-token", "pools"]);
     });
 
-    it("hold for any pools: tokens required, one hop, encrypted, never less capacity", async () => {
+    it("always require IMDSv2 with one hop, encrypt disks, and keep full capacity in a refresh", async () => {
         await fc.assert(
             fc.asyncProperty(fc.uniqueArray(pool, { selector: ({ name }) => name, maxLength: 4 }), async (pools) => {
                 const engine = await make(pools);

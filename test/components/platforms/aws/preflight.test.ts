@@ -42,7 +42,7 @@ const existing = {
     awsVpc: { id: "vpc-1a", privateSubnets: ["subnet-1a", "subnet-1b"], publicSubnets: ["subnet-1a", "subnet-1b"] },
 };
 
-describe("what AWS cannot give is", () => {
+describe("the AWS preflight check reports", () => {
     const cases: { title: string; given?: Record<string, unknown>; seen: Partial<AwsInfo>; expected: string[] }[] = [
         { title: "nothing, when it has all", seen: {}, expected: [] },
         { title: "nothing, of a VPC that fits", given: existing, seen: { vpc: vpcSeen }, expected: [] },
@@ -167,8 +167,8 @@ describe("what AWS cannot give is", () => {
     }
 });
 
-describe("a look at AWS", () => {
-    it("asks for what the configuration names", async () => {
+describe("lookUpAws", () => {
+    it("looks up the zones, instance types, quota and image for the configuration", async () => {
         await mockPulumi({ results: awsResults() });
         const config = aws({ awsImage: "ubuntu-24.04" });
 
@@ -183,7 +183,7 @@ describe("a look at AWS", () => {
         });
     });
 
-    it("asks for the types of pools whose instances come and go too", async () => {
+    it("also looks up the instance types of autoscaling pools", async () => {
         await mockPulumi({ results: awsResults() });
         const config = aws({ workerPools: { batch: { autoscaling } }, awsMachines: { batch: { type: "m7g.large" } } });
 
@@ -192,7 +192,7 @@ describe("a look at AWS", () => {
         assert.deepEqual(Object.keys(types).sort(), ["m7g.large", "t4g.medium", "t4g.small"]);
     });
 
-    it("takes an image by its id, and lacks the quota where it may not be read", async () => {
+    it("accepts an AMI ID, and omits the quota if access to it is denied", async () => {
         const refused = () => {
             throw new Error("AccessDenied");
         };
@@ -204,7 +204,7 @@ describe("a look at AWS", () => {
         assert.deepEqual([image, vcpuQuota], ["ami-0a1b", undefined]);
     });
 
-    it("goes on without a quota that comes late", async () => {
+    it("continues without the quota if its lookup times out", async () => {
         const late = () => {
             mock.timers.tick(30_000);
             return { value: 64 };
@@ -219,7 +219,7 @@ describe("a look at AWS", () => {
         assert.equal(vcpuQuota, undefined);
     });
 
-    it("does not ask what a type is that is offered nowhere", async () => {
+    it("skips an instance type that no zone offers", async () => {
         await mockPulumi({
             results: awsResults({
                 "aws:ec2/getInstanceTypeOfferings:getInstanceTypeOfferings": () => ({

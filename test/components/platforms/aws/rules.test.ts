@@ -6,7 +6,7 @@ const existingVpc = { id: "vpc-1a", privateSubnets: ["subnet-1a", "subnet-1b", "
 const withBastion = { awsVpc: existingVpc, awsAllowedCidrs: [], ...existingBastion };
 const good = { platform: "aws", awsZones: zones, awsAllowedCidrs: ["203.0.113.7/32"] };
 
-describe("the keys of platform aws", () => {
+describe("the configuration keys of platform aws", () => {
     const accepted: { title: string; given: Record<string, unknown> }[] = [
         { title: "zones and a network that may come in", given: {} },
         { title: "everybody, when it is said", given: { awsAllowedCidrs: ["0.0.0.0/0"] } },
@@ -264,11 +264,11 @@ describe("the keys of platform aws", () => {
         });
     }
 
-    it("mean nothing on another platform", () => {
+    it("are ignored on other platforms", () => {
         assert.deepEqual(problemsOf({ awsZones: ["mars"] }), []);
     });
 
-    it("have defaults, and nodes on cgroup v1 are refused", () => {
+    it("have defaults, which disallow cgroup v1", () => {
         const { awsVpc, awsMachines, allowCgroupV1 } = configOf({ ...good, awsMachines: { worker: { disk: 100 } } });
 
         assert.deepEqual(awsVpc, { cidr: "10.0.0.0/16", nat: "zonal" });

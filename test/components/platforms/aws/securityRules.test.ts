@@ -13,8 +13,8 @@ const anyArgs: fc.Arbitrary<RuleArgs> = fc.record(
     { requiredKeys: ["etcd", "cni", "isPublic"] },
 );
 
-describe("the rules of a cluster on AWS", () => {
-    it("with etcd on the control planes are these", () => {
+describe("the security group rules of a cluster on AWS", () => {
+    it("match the expected list with stacked etcd", () => {
         assert.deepEqual(rulesOf(small).map(short), [
             "allowed > bastion tcp 22",
             "bastion > controlPlane tcp 22",
@@ -44,7 +44,7 @@ describe("the rules of a cluster on AWS", () => {
         ]);
     });
 
-    it("with etcd on machines of its own let only API servers, members and the admin machine reach it", () => {
+    it("let only control planes, etcd members and the bastion reach external etcd", () => {
         const [own, other] = difference(rulesOf({ ...small, etcd: "external" }), rulesOf(small));
 
         assert.deepEqual(own, [
@@ -57,14 +57,14 @@ describe("the rules of a cluster on AWS", () => {
         assert.deepEqual(other, ["controlPlane > controlPlane tcp 2379-2380"]);
     });
 
-    it("with a public endpoint let only the networks that are named reach its load balancer", () => {
+    it("let only the allowed CIDRs reach the public load balancer", () => {
         const [own, other] = difference(rulesOf({ ...small, isPublic: true }), rulesOf(small));
 
         assert.deepEqual(own, ["allowed > publicLoadBalancer tcp 6443", "publicLoadBalancer > controlPlane tcp 6443"]);
         assert.deepEqual(other, []);
     });
 
-    it("without flannel leave the pod network to who brings another one", () => {
+    it("open no VXLAN port if cni is `none`", () => {
         const [own, other] = difference(rulesOf({ ...small, cni: "none" }), rulesOf(small));
 
         assert.deepEqual(own, []);
@@ -74,7 +74,7 @@ describe("the rules of a cluster on AWS", () => {
         );
     });
 
-    it("with Cilium also let its health checks and Hubble through", () => {
+    it("also allow health checks and Hubble with Cilium", () => {
         const [own, other] = difference(rulesOf({ ...small, cni: "cilium" }), rulesOf(small));
 
         assert.deepEqual(
@@ -84,7 +84,7 @@ describe("the rules of a cluster on AWS", () => {
         assert.deepEqual(other, []);
     });
 
-    it("with a bastion that is there are its way in, and nothing about the bastion itself", () => {
+    it("admit an existing bastion, but do not manage its own security group", () => {
         const [own, other] = difference(rulesOf({ ...small, bastion: "sg-1a" }), rulesOf(small));
 
         assert.deepEqual(own, []);
@@ -92,7 +92,7 @@ describe("the rules of a cluster on AWS", () => {
         assert.equal(groupsOf({ ...small, bastion: "sg-1a" }).includes("bastion"), false);
     });
 
-    it("let everybody in nowhere, and only the named networks to the two doors", () => {
+    it("never admit all addresses, and admit the allowed CIDRs only to the bastion and public load balancer", () => {
         fc.assert(
             fc.property(anyArgs, (args) => {
                 const rules = rulesOf(args);
@@ -107,7 +107,7 @@ describe("the rules of a cluster on AWS", () => {
         );
     });
 
-    it("open each port that a component needs between its two sides, and between no others", () => {
+    it("open each port only between the groups that need it", () => {
         const needed = ({ bastion, etcd, cni, isPublic }: RuleArgs): Record<string, string[]> => ({
             "tcp 2379-2380": etcd === "stacked" ? ["controlPlane > controlPlane"] : ["etcd > etcd"],
             "tcp 2379": etcd === "stacked" ? [] : ["controlPlane > etcd", "bastion > etcd"],
@@ -142,7 +142,7 @@ describe("the rules of a cluster on AWS", () => {
         );
     });
 
-    it("each have a reason in letters that AWS takes, and none is there twice", () => {
+    it("are unique, and have descriptions that AWS accepts", () => {
         fc.assert(
             fc.property(anyArgs, (args) => {
                 const rules = rulesOf(args);
@@ -155,7 +155,7 @@ describe("the rules of a cluster on AWS", () => {
         );
     });
 
-    it("stay below AWS's 60 of a group", () => {
+    it("stay below AWS's limit of 60 per group", () => {
         fc.assert(
             fc.property(anyArgs, (args) =>
                 groupsOf(args).every((group) => rulesOf(args).filter(({ to }) => to === group).length < 60),

@@ -9,14 +9,14 @@ import { configOf } from "../../../support/configOf";
 import { newData } from "../../../support/firstUpdate";
 import { type MockPulumi, mockPulumi, valueOf } from "../../../support/mockPulumi";
 
-describe("another machine on platform aws", () => {
-    it("comes before the one that it replaces goes, with its records and its place behind the load balancers", async () => {
+describe("a replacement machine on platform aws", () => {
+    it("is created, with its stashes and load balancer targets, before the old one is deleted", async () => {
         const { engine } = await make({ etcd: "stacked" });
 
         assert.deepEqual(await goingFirst(engine), localAddresses("bastion"));
     });
 
-    it("comes after it, where its address is what the other members of etcd know it by", async () => {
+    it("is created after the old one is deleted for external etcd, whose members keep their addresses", async () => {
         const { engine } = await make({ etcd: "external" });
 
         assert.deepEqual(await goingFirst(engine), [
@@ -25,7 +25,7 @@ describe("another machine on platform aws", () => {
         ]);
     });
 
-    it("comes after it in a restore: the cluster that is given up must not answer meanwhile", async () => {
+    it("is created after the old one is deleted in a restore, so that the old cluster cannot respond", async () => {
         const { engine, platform } = await make({ etcd: "stacked" }, { isRestored: true });
 
         assert.deepEqual(await goingFirst(engine), [
@@ -39,7 +39,7 @@ describe("another machine on platform aws", () => {
         );
     });
 
-    it("is another node than the one that it replaces, and the same member of external etcd", async () => {
+    it("gets a new node name, but keeps the name of an external etcd member", async () => {
         const { platform } = await make({ etcd: "external" });
         const names = platform.machines.map(async (machine) => [
             machine.name,
@@ -55,7 +55,7 @@ describe("another machine on platform aws", () => {
         ]);
     });
 
-    it("has a name as node that says its place and the end of its instance's id, and is a DNS label", () => {
+    it("has a node name that combines its machine name and instance ID suffix, and is a DNS label", () => {
         const longestPool = "a".repeat(50);
 
         assert.equal(nodeName("control-plane-1", "i-0123456789abcdef0"), "control-plane-1-icdef0");

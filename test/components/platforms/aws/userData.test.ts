@@ -22,7 +22,7 @@ interface CloudConfig {
 }
 
 describe("the user data of a machine", () => {
-    it("gives it one user, whom one key lets in, and no password", () => {
+    it("creates one user with one authorized key and no password", () => {
         const { users, disable_root, ssh_pwauth } = parsed(args);
 
         assert.deepEqual(
@@ -32,14 +32,14 @@ describe("the user data of a machine", () => {
         assert.deepEqual([disable_root, ssh_pwauth], [true, false]);
     });
 
-    it("gives it the host key that it is known by, and no other", () => {
+    it("installs only the pinned host key", () => {
         const { ssh_keys, ssh_deletekeys, ssh_genkeytypes } = parsed(args);
 
         assert.deepEqual(ssh_keys, { ed25519_private: args.hostKey, ed25519_public: "ssh-ed25519 BBBB host" });
         assert.deepEqual([ssh_deletekeys, ssh_genkeytypes], [true, undefined]);
     });
 
-    it("names it, and installs what the checks of a node ask for", () => {
+    it("sets the hostname, and installs the packages that the node checks require", () => {
         const { hostname, packages } = parsed(args);
 
         assert.equal(hostname, "control-plane-1");
@@ -49,7 +49,7 @@ describe("the user data of a machine", () => {
         );
     });
 
-    it("gives etcd a disk of its own where etcd runs", () => {
+    it("sets up a dedicated disk only on machines that run etcd", () => {
         const { write_files, runcmd } = parsed(args);
         const script = write_files.find(({ path }) => path.endsWith("etcd-disk"));
 
@@ -59,11 +59,11 @@ describe("the user data of a machine", () => {
         assert.equal("runcmd" in parsed({ ...args, hasEtcdDisk: false }), false);
     });
 
-    it("lets steps in while it still boots", () => {
+    it("allows SSH logins while the machine is still booting", () => {
         assert.deepEqual(parsed(args).bootcmd[0], ["rm", "--force", "/run/nologin"]);
     });
 
-    it("lets the steps of a large cluster come over a bastion at once", () => {
+    it("lets the bastion accept the many concurrent SSH connections of a large cluster", () => {
         const { write_files } = parsed({ ...args, kind: "other", hasEtcdDisk: false });
 
         assert.deepEqual(
@@ -73,7 +73,7 @@ describe("the user data of a machine", () => {
         assert.match(write_files[0]?.content ?? "", /^MaxStartups 200\n/);
     });
 
-    it("has networkd leave the routes and rules of a pod network alone", () => {
+    it("stops networkd from managing the pod network's routes and rules", () => {
         const file = parsed(args).write_files.find(({ path }) => path.startsWith("/etc/systemd/networkd.conf.d/"));
 
         assert.equal(file?.content, "[Network]\nManageForeignRoutes=no\nManageForeignRoutingPolicyRules=no\n");
@@ -95,17 +95,17 @@ describe("the user data of a machine", () => {
         });
     });
 
-    it("keeps the penalties of the bastion, which the internet reaches", () => {
+    it("keeps sshd's PerSourcePenalties on the internet-facing bastion", () => {
         assert.doesNotMatch(instanceUserData({ ...args, kind: "other" }), /Penalties/);
     });
 
-    it("keeps its bytes for other programs, whose clouds replace a machine for others", () => {
+    it("stays byte-identical for other Pulumi programs, where a change would replace machines", () => {
         const text = userData({ ...args, hasEtcdDisk: false });
 
         assert.equal(createHash("sha256").update(text).digest("hex").slice(0, 16), "2e6a9a0df53d91e9");
     });
 
-    it("begins as cloud-init expects, and is within EC2's limit of 16384 bytes", () => {
+    it("starts with #cloud-config, and is within EC2's limit of 16384 bytes", () => {
         const text = instanceUserData({ ...args, hostKey: "x".repeat(600) });
 
         assert.match(text, /^#cloud-config\n/);

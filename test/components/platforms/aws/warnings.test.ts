@@ -17,28 +17,28 @@ describe("the preview of platform aws", () => {
         mock.reset();
     });
 
-    it("warns of nothing in a VPC that fits", async () => {
+    it("has no warnings for a suitable VPC", async () => {
         assert.deepEqual(await warningsOf(existing), []);
     });
 
-    it("refuses a new cluster whose pods overlap a secondary network of its VPC", async () => {
+    it("refuses a new cluster whose pod subnet overlaps a secondary CIDR of its VPC", async () => {
         await assert.rejects(
             warningsOf(existing, secondNetwork("associated")),
             /podSubnet: 10.244.0.0\/16 overlaps 10.244.0.0\/20 of vpc-1a; choose a CIDR outside the VPC/,
         );
     });
 
-    it("only warns of that in a cluster that runs", async () => {
+    it("only warns if the pod subnet of an existing cluster overlaps a secondary CIDR", async () => {
         assert.deepEqual(await warningsOf(existing, secondNetwork("associated"), true), [
             "podSubnet: 10.244.0.0/16 overlaps 10.244.0.0/20 of vpc-1a; pods may be unable to reach machines in that range",
         ]);
     });
 
-    it("does not count a network that the VPC has given up", async () => {
+    it("ignores a disassociated CIDR", async () => {
         assert.deepEqual(await warningsOf(existing, secondNetwork("disassociated")), []);
     });
 
-    it("warns a new cluster of resolvers that are not the VPC's own", async () => {
+    it("warns of custom DNS servers in the VPC of a new cluster", async () => {
         const answers = { [getOptions]: () => ({ domainNameServers: ["192.0.2.53", "10.9.0.2"] }) };
 
         assert.deepEqual(await warningsOf(existing, answers), [
@@ -47,7 +47,7 @@ describe("the preview of platform aws", () => {
         ]);
     });
 
-    it("goes on where the DHCP options may not be read", async () => {
+    it("continues if access to the DHCP options is denied", async () => {
         assert.deepEqual(await warningsOf(existing, { [getOptions]: () => assert.fail("AccessDenied") }), []);
     });
 
@@ -60,7 +60,7 @@ describe("the preview of platform aws", () => {
         ]);
     });
 
-    it("does not warn of a VPC that has just this room", async () => {
+    it("does not warn of a VPC that has just enough room", async () => {
         const workerPools = { batch: { autoscaling: { min: 0, max: 80 }, maxUnavailable: 12 } };
 
         assert.deepEqual(await warningsOf({ awsVpc: { cidr: "10.0.0.0/24" }, workerPools }), []);

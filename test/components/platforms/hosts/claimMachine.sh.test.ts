@@ -22,7 +22,7 @@ const units = "/etc/systemd/system";
 const mounts = "/proc/self/mounts";
 const kubeletSettings = `${units}/kubelet.service.d/pulumi-kubeadm.conf`;
 
-/** Files that the program leaves on a machine, by what the machine is. */
+/** Files that the program creates on a machine, by role. */
 const leaves = {
     worker: [
         ...["containerd", "kubeadm", "kubelet", "kubectl"].map((name) => `${records}/${name}`),
@@ -81,7 +81,7 @@ const leaves = {
     admin: [`${records}/kubectl`, `${programs}/kubectl`, "/var/lib/pulumi-kubeadm/origin"],
 } as const;
 
-/** What others have on a machine. */
+/** Files that belong to other software. */
 const foreign = [
     `${programs}/kubectx`,
     `${programs}/nerdctl`,
@@ -91,7 +91,7 @@ const foreign = [
     "/var/lib/app/data",
 ];
 
-describe("claim-machine.sh, when a machine comes,", () => {
+describe("claim-machine.sh, when a machine is added,", () => {
     let node: FakeNode;
 
     beforeEach(() => {
@@ -100,7 +100,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
         node.stub("dpkg");
     });
 
-    it("notes on it whose it is, once", () => {
+    it("writes the ownership file, and can be run again", () => {
         assert.deepEqual([claimed().stdout, claimed().stderr], ["node-1: claiming the machine\n", ""]);
         assert.equal(node.read(mark), "prod 1a2b\n10.0.0.11 key\nnode-1\n");
     });
@@ -116,7 +116,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
         });
     }
 
-    it("does not claim a node that never gets its address, and names those that it has", () => {
+    it("does not claim a node that never gets its address, and lists the addresses it has", () => {
         node.stub("ip", "echo '2: eth0 inet 10.0.0.110/24'; echo '3: eth1 inet 110.0.0.11/24'");
 
         assert.match(claimed().stderr, /no network interface has 10.0.0.11; the machine has 10.0.0.110 110.0.0.11\n/);
@@ -132,7 +132,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
         });
     }
 
-    it("has systemd ask whether the machine is still the node, before it starts the kubelet", () => {
+    it("makes systemd check that the machine has not been replaced before it starts the kubelet", () => {
         claimed();
 
         const check = node.path(`${records}/keeps-its-name`);
@@ -141,14 +141,14 @@ describe("claim-machine.sh, when a machine comes,", () => {
         assert.equal(node.mode(`${records}/keeps-its-name`), "755");
     });
 
-    it("keeps the claim of a machine that is in use by then", () => {
+    it("accepts a machine that it claimed earlier and that has since joined", () => {
         claimed();
         node.write("/etc/kubernetes/kubelet.conf");
 
         assert.equal(claimed().status, 0);
     });
 
-    it("clears one that was claimed as another machine, since it was not reached when that left", () => {
+    it("resets a machine that is still claimed under an old identity", () => {
         claimed();
         node.write("/etc/kubernetes/kubelet.conf");
         node.write(`${records}/containerd`);
@@ -166,7 +166,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
         assert.equal(node.read(mark), "prod 1a2b\n10.0.0.11 key 1\nnode-1\n");
     });
 
-    it("clears one that was claimed for another name, which then leaves it alone", () => {
+    it("resets a machine claimed under another name, and ignores a later delete of that name", () => {
         claimed({ NODE: "node-2" });
         node.write("/var/cache/pulumi-kubeadm/kubelet");
         node.stub("systemctl");
@@ -182,7 +182,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
         assert.equal(node.read(mark), "prod 1a2b\n10.0.0.11 key\nnode-1\n");
     });
 
-    it("refuses one that has another name while its member of etcd runs", () => {
+    it("refuses a machine that runs an etcd member under another name", () => {
         claimed({ NODE: "node-2" });
         node.write("/var/lib/etcd/member/snap/db");
         node.stub("pidof", { "pidof etcd": "echo 1" });
@@ -193,7 +193,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
         assert.ok(node.exists("/var/lib/etcd/member/snap/db"));
     });
 
-    it("keeps what an earlier version of this program has claimed, and notes as what", () => {
+    it("keeps a machine claimed by an earlier release, and records its identity and name", () => {
         node.write(mark, "prod 1a2b\n");
         node.write("/etc/kubernetes/kubelet.conf");
 
@@ -211,7 +211,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
         assert.equal(node.read(mark), "staging ffff\n");
     });
 
-    it("takes one that a claim of its name was cut off on, since no stack knows of that", () => {
+    it("takes over an interrupted claim by a cluster of the same name", () => {
         claimed({ CLUSTER: "prod ffff" });
 
         const run = claimed();
@@ -221,7 +221,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
         assert.equal(node.read(mark), "prod 1a2b\n10.0.0.11 key\nnode-1\n");
     });
 
-    it("refuses one on which the other cluster of its name has put something since, or of another name", () => {
+    it("refuses another cluster's claim if that cluster has installed software or has a different name", () => {
         claimed({ CLUSTER: "prod ffff" });
         node.write(`${records}/kubelet`);
         assert.match(
@@ -237,7 +237,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
         assert.match(node.read(mark), /^prod ffff\n/);
     });
 
-    it("refuses a system whose /usr can only be read, and leaves no mark on it", () => {
+    it("refuses a read-only /usr, and writes no ownership file", () => {
         node.stub("install", "echo 'Read-only file system' >&2; exit 1");
 
         const run = claimed();
@@ -249,13 +249,13 @@ describe("claim-machine.sh, when a machine comes,", () => {
         assert.equal(node.exists(mark), false);
     });
 
-    it("takes one with a proxy for the containerd that will come", () => {
+    it("accepts a machine with a proxy drop-in for a containerd that is not yet installed", () => {
         node.stub("systemctl", { " cat ": "echo Environment=HTTPS_PROXY=http://proxy.example" });
 
         assert.equal(claimed().status, 0);
     });
 
-    it("names all other uses of a machine, and changes nothing", () => {
+    it("lists every sign that a machine is already in use, and does not claim it", () => {
         node.write("/etc/kubernetes/pki/ca.crt");
         node.write("/var/lib/etcd/member/snap/db");
         node.write("/etc/haproxy/haproxy.cfg", "of somebody");
@@ -271,13 +271,13 @@ describe("claim-machine.sh, when a machine comes,", () => {
         assert.equal(node.exists(mark), false);
     });
 
-    it("takes one with HAProxy as its package brings it", () => {
+    it("accepts a machine with the HAProxy package's default configuration", () => {
         node.write("/etc/haproxy/haproxy.cfg", "of the package");
 
         assert.equal(claimed().status, 0);
     });
 
-    it("refuses one with an HAProxy that no package has brought, and that runs", () => {
+    it("refuses a machine that runs an HAProxy not installed from a package", () => {
         node.write("/etc/haproxy/haproxy.cfg", "of somebody");
         node.stub("dpkg", "exit 1");
         node.stub("systemctl", { "is-active --quiet haproxy": "", "": "exit 1" });
@@ -290,7 +290,7 @@ describe("claim-machine.sh, when a machine comes,", () => {
     }
 });
 
-describe("claim-machine.sh, when a machine leaves,", () => {
+describe("claim-machine.sh, when a machine is removed,", () => {
     let node: FakeNode;
     let before: Readonly<Record<string, string>>;
 
@@ -300,7 +300,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         foreign.forEach((file) => {
             node.write(file);
         });
-        // What is below /run goes with the machine's next start; a lock that goes sooner is none.
+        // Lock files stay in /run until the next boot, because deleting them would break the locking.
         node.write("/run/pulumi-kubeadm-node-1.lock");
         node.write("/run/pulumi-kubeadm-claim.lock");
         before = node.files();
@@ -332,7 +332,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
     ];
 
     machines.forEach(({ title, files }) => {
-        it(`leaves of ${title} what was there before, and finds nothing to do the next time`, () => {
+        it(`restores ${title} to its original files, and changes nothing on a second run`, () => {
             put(files);
 
             const run = resetNode();
@@ -344,7 +344,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         });
     });
 
-    it("has what runc had frozen go on, so that it ends", () => {
+    it("thaws processes that runc froze, so that they can exit", () => {
         put(leaves.worker);
         const [own, others] = ["kubepods.slice/pod", "user.slice"].map(
             (name) => `/sys/fs/cgroup/freezer/${name}/freezer.state`,
@@ -357,7 +357,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         assert.equal(node.read(others ?? ""), "FROZEN");
     });
 
-    it("ends a control plane in the order in which nothing starts it again", () => {
+    it("stops a control plane's services in an order that prevents restarts", () => {
         put([...leaves.worker, ...leaves.controlPlane]);
 
         const run = resetNode();
@@ -386,7 +386,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         );
     });
 
-    describe("where an interrupted run left a step", () => {
+    describe("with a script still running from an interrupted update", () => {
         let step: ChildProcess;
 
         beforeEach(() => {
@@ -400,7 +400,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
             step.kill();
         });
 
-        it("ends it instead of waiting for it", async () => {
+        it("kills the script instead of waiting for it", async () => {
             const ended = once(step, "exit");
 
             const run = resetNode();
@@ -421,14 +421,14 @@ describe("claim-machine.sh, when a machine leaves,", () => {
             assert.doesNotMatch(stdout + stderr, /FAILED/);
         });
 
-        it("waits for it while it installs a package", () => {
+        it("does not kill the script while it installs a package", () => {
             node.write(`/proc/${String(step.pid)}/comm`, "dpkg\n");
 
             assert.match(resetNode().stdout, /^node-1: removing the snapshot and join services/);
             assert.equal(step.kill(0), true);
         });
 
-        it("leaves it alone on a machine that is another cluster's", () => {
+        it("does not kill the script on another cluster's machine", () => {
             node.write(mark, "prod ffff\n");
 
             resetNode();
@@ -437,7 +437,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         });
     });
 
-    it("leaves podman's networks, which were there before", () => {
+    it("keeps pre-existing podman networks", () => {
         const theirs = ["/etc/cni/net.d/87-podman-bridge.conflist", "/opt/cni/bin/dnsname"];
         put([
             ...leaves.worker,
@@ -456,7 +456,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         );
     });
 
-    it("leaves no empty folder, and turns swap on again with the next restart", () => {
+    it("leaves no empty folders, and re-enables swap in fstab", () => {
         const swap = "/dev/sda2 none swap sw 0 0\n";
         put([...leaves.worker, "/opt/containerd/bin/.x", "/usr/libexec/kubernetes/kubelet-plugins/volume/exec/.x"]);
         ["/opt/containerd/bin/.x", "/usr/libexec/kubernetes/kubelet-plugins/volume/exec/.x"].forEach((file) => {
@@ -475,7 +475,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         assert.equal(node.read("/etc/fstab"), swap);
     });
 
-    it("goes on when kubeadm cannot reset", () => {
+    it("continues if kubeadm reset fails", () => {
         put(leaves.worker);
         node.stub("kubeadm", "exit 1");
 
@@ -485,7 +485,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         assert.deepEqual(node.files(), before);
     });
 
-    it("leaves a machine alone that is another cluster's, or nobody's", () => {
+    it("does not touch a machine that is unclaimed or belongs to another cluster", () => {
         put(leaves.worker);
         for (const owner of ["prod ffff\n", undefined]) {
             node.remove(mark);
@@ -502,7 +502,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         }
     });
 
-    it("leaves alone what it has no record of: a node of another cluster, another etcd, Docker, another HAProxy", () => {
+    it("keeps a Kubernetes, etcd, containerd or HAProxy that it did not install", () => {
         const others = [...leaves.worker, ...leaves.member, "/etc/haproxy/haproxy.cfg"].filter(
             (file) => !file.includes("pulumi-kubeadm"),
         );
@@ -517,7 +517,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         assert.deepEqual(node.calls(), ["flock --nonblock 9", "flock 8", "systemctl daemon-reload"]);
     });
 
-    it("leaves another etcd's data on a worker", () => {
+    it("keeps the data of an unrelated etcd on a worker", () => {
         put([...leaves.worker, "/var/lib/etcd/member/snap/db"]);
 
         resetNode();
@@ -525,7 +525,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         assert.ok(node.exists("/var/lib/etcd/member/snap/db"));
     });
 
-    it("leaves the user's own files among Kubernetes', which a machine that joins again needs", () => {
+    it("keeps the user's files in /etc/kubernetes, which the machine needs to rejoin", () => {
         const policy = "/etc/kubernetes/audit/policy.yaml";
         const webhook = "/etc/kubernetes/webhook.conf";
         put([...leaves.worker, ...leaves.controlPlane, policy, webhook]);
@@ -539,7 +539,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         );
     });
 
-    it("takes away etcd's user where it was made here", () => {
+    it("deletes the etcd user if the program created it", () => {
         put(leaves.member);
 
         resetNode();
@@ -547,7 +547,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         assert.deepEqual(node.calls("userdel"), ["userdel etcd"]);
     });
 
-    it("leaves etcd's user where it was there before", () => {
+    it("keeps a pre-existing etcd user", () => {
         put(leaves.member.filter((file) => file !== `${records}/etcd-user`));
 
         resetNode();
@@ -555,7 +555,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         assert.deepEqual(node.calls("userdel"), []);
     });
 
-    it("leaves a folder that is a disk of its own, empty", () => {
+    it("empties a folder that is a mount point", () => {
         put(leaves.member);
         node.stub(
             "rm",
@@ -568,7 +568,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         assert.deepEqual([node.exists("/var/lib/etcd"), node.exists("/var/lib/etcd/member")], [true, false]);
     });
 
-    it("says what cannot be removed, and keeps the records for the next run", () => {
+    it("reports what cannot be removed, and keeps the records for the next run", () => {
         put(leaves.member);
         node.stub("rm", '[[ $line != */var/lib/etcd ]] || exit 1; exec "$TOOLS/rm" "$@"');
 
@@ -623,7 +623,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
         });
     });
 
-    describe("in the network", () => {
+    describe("during network cleanup", () => {
         const rules = [
             "# Generated by iptables-save",
             "*mangle",
@@ -649,7 +649,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
             put(leaves.worker);
         });
 
-        it("removes the chains of Kubernetes, and names no other", () => {
+        it("removes only Kubernetes' iptables chains", () => {
             node.stub("iptables-save", `printf '%s\\n' ${rules.map((line) => `'${line}'`).join(" ")}`);
             node.stub("iptables-restore", 'cat >"$LOG/restored"');
 
@@ -671,7 +671,7 @@ describe("claim-machine.sh, when a machine leaves,", () => {
             ]);
         });
 
-        it("restores nothing where there are no such chains", () => {
+        it("skips ip6tables-restore if there are no Kubernetes chains", () => {
             node.stub("ip6tables-save", "echo '*nat'; echo ':INPUT ACCEPT [0:0]'; echo COMMIT");
             node.stub("ip6tables-restore");
 
@@ -679,14 +679,14 @@ describe("claim-machine.sh, when a machine leaves,", () => {
             assert.deepEqual(node.calls("ip6tables-restore"), []);
         });
 
-        it("says that rules stay", () => {
+        it("reports that iptables rules could not be deleted", () => {
             node.stub("iptables-save", "echo '*nat'; echo ':KUBE-SERVICES - [0:0]'; echo COMMIT");
             node.stub("iptables-restore", "exit 4");
 
             assert.match(resetNode().stderr, /seen: {4}iptables could not delete Kubernetes' rules\n/);
         });
 
-        it("removes the interfaces and the tables that are there", () => {
+        it("removes the Kubernetes interfaces and nftables tables that exist", () => {
             ["cni0", "flannel.1", "eth0"].forEach((name) => {
                 node.write(`/sys/class/net/${name}`);
             });

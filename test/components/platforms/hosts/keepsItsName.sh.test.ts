@@ -16,14 +16,14 @@ describe("keeps-its-name.sh", () => {
         isMachine(identity);
     });
 
-    it("lets the kubelet of the node start, which may ask for its own Node", () => {
+    it("lets the kubelet start if its Node is annotated with this machine", () => {
         assert.deepEqual(asked(), { status: 0, stderr: "" });
         assert.deepEqual(node.calls("kubectl"), [
             `kubectl --kubeconfig ${node.path("/etc/kubernetes/kubelet.conf")} --request-timeout 5s get node worker-1 --output jsonpath={.metadata.annotations.pulumi-kubeadm/machine}`,
         ]);
     });
 
-    it("keeps that of a machine off whose name another one has", () => {
+    it("blocks the kubelet of a machine that has been replaced", () => {
         isMachine("10.0.0.12 ssh-ed25519 AAAA/b+c=");
 
         assert.deepEqual(asked(), {
@@ -32,7 +32,7 @@ describe("keeps-its-name.sh", () => {
         });
     });
 
-    it("asks the endpoint on a control plane, whose kubelet has its own API server alone", () => {
+    it("uses admin.conf on a control plane, where kubelet.conf points only to the local API server", () => {
         node.write("/etc/kubernetes/admin.conf");
 
         asked();
@@ -40,7 +40,7 @@ describe("keeps-its-name.sh", () => {
         assert.match(node.calls("kubectl").join(), /--kubeconfig \S+\/admin\.conf /);
     });
 
-    it("asks for the name that the user gave the node", () => {
+    it("looks up a custom node name", () => {
         node.write("/etc/kubernetes/pulumi-kubeadm/node-name", "db1\n");
 
         asked();
@@ -53,14 +53,14 @@ describe("keeps-its-name.sh", () => {
         { title: "the Node has no mark yet", answer: ":" },
     ];
     others.forEach(({ title, answer }) => {
-        it(`lets it start while ${title}`, () => {
+        it(`lets the kubelet start while ${title}`, () => {
             node.stub("kubectl", answer);
 
             assert.equal(asked().status, 0);
         });
     });
 
-    it("asks nobody while the machine joins", () => {
+    it("skips the check while the machine is joining", () => {
         node.remove(mark);
         isMachine("an earlier one");
 

@@ -13,8 +13,8 @@ import { type MockPulumi, mockPulumi, type RegisteredResource, valueOf } from ".
 const hostsKey = bastionKeyOf("none");
 const names = ["load-balancer", "control-plane-1", "worker-1"];
 
-describe("a machine that is there", () => {
-    it("is reached as it is described, with its host key and the key of them all", async () => {
+describe("an existing machine", () => {
+    it("is reached with its configured SSH settings, its host key and the shared hostsKey", async () => {
         const hosts = hostsOf(names);
         const { platform } = await machines({
             hosts: {
@@ -40,7 +40,7 @@ describe("a machine that is there", () => {
         );
     });
 
-    it("is reached over the load balancer, whose host key is pinned too, where that is the bastion", async () => {
+    it("is reached through a load balancer that is the bastion, with both host keys pinned", async () => {
         const { platform, engine } = await machines({ hostsBastion: "load-balancer" });
 
         const way = { host: "10.0.0.1", user: "root", hostKey: hostKeys[0], privateKey: hostsKey };
@@ -63,7 +63,7 @@ describe("a machine that is there", () => {
         assert.match(String((await claimOf(engine, "worker-1")).inputs.stdin), /^MAY_BE_BOOTING='false'$/m);
     });
 
-    it("is another one with another address, host key, generation or origin, and with nothing else", async () => {
+    it("is replaced only when its address, host key, generation or restore origin changes", async () => {
         const { engine } = await machines({}, { generations: { "worker-1": 2 }, origin: "1: a.db" });
 
         const { inputs, options } = await claimOf(engine, "worker-1");
@@ -79,14 +79,14 @@ describe("a machine that is there", () => {
         assert.deepEqual(others.triggers, ["address 10.0.0.2", `hostKey ${hostKeys[1]}`, "restore 1: a.db"]);
     });
 
-    it("is identified by what tells it from others", async () => {
+    it("is identified by its address and host key", async () => {
         const { platform } = await machines({});
 
         const identities = await Promise.all(platform.machines.map(({ identity }) => valueOf(identity)));
         assert.deepEqual(identities, [`10.0.0.2 ${hostKeys[1]}`, `10.0.0.3 ${hostKeys[2]}`]);
     });
 
-    it("is cleared when it goes, with nothing secret outside of what is secret", async () => {
+    it("is reset on delete, with the private key only in secret inputs", async () => {
         const { engine } = await machines({});
 
         const resource = await claimOf(engine, "worker-1");
@@ -102,7 +102,7 @@ describe("a machine that is there", () => {
         assert.doesNotMatch(JSON.stringify(open), /PRIVATE KEY/);
     });
 
-    it("is claimed and cleared over a port of its own", async () => {
+    it("is claimed and reset over a custom SSH port", async () => {
         const hosts = hostsOf(names);
         const { engine } = await machines({ hosts: { ...hosts, "worker-1": { ...hosts["worker-1"], port: 2222 } } });
 
@@ -111,7 +111,7 @@ describe("a machine that is there", () => {
         assert.match(String(stdin), /^KNOWN_HOSTS='\[10\.0\.0\.3\]:2222 ssh-ed25519 /m);
     });
 
-    it("is claimed after the cluster's data", async () => {
+    it("is claimed after the cluster data resource is created", async () => {
         const { engine } = await machines({});
 
         const claims = (await engine.resources()).filter(({ type }) => type === "command:local:Command");
@@ -119,7 +119,7 @@ describe("a machine that is there", () => {
     });
 });
 
-describe("the way to the API servers of machines that are there", () => {
+describe("the API endpoint on platform hosts", () => {
     const endpoints: { title: string; given: Record<string, unknown>; expected: string[]; balances: boolean }[] = [
         {
             title: "is the load balancer",

@@ -8,8 +8,8 @@ const small = { platform: "hosts", controlPlaneNodes: 1, workerNodes: 1, hostsKe
 const names = ["load-balancer", "control-plane-1", "worker-1"];
 const machines = hostsOf(names);
 
-describe("machines that are there", () => {
-    it("are read with the user root, and without the comment of a host key", () => {
+describe("the machines in `hosts`", () => {
+    it("default to the user root, and have the comment stripped from their host key", () => {
         const { hosts } = configOf({
             ...small,
             hosts: { ...machines, "worker-1": { address: "10.0.0.9", hostKey: `${hostKeys[9] ?? ""} root@worker\n` } },
@@ -18,7 +18,7 @@ describe("machines that are there", () => {
         assert.deepEqual(hosts["worker-1"], { address: "10.0.0.9", user: "root", hostKey: hostKeys[9] });
     });
 
-    it("are read as they are meant: with capitals, an empty port, and a key from Windows", () => {
+    it("are normalized: upper case, a null port, and a key with Windows line endings", () => {
         const typed = { ...machines, "worker-1": { ...machines["worker-1"], host: "W1.Example.com.", port: null } };
         const meant = { ...machines, "worker-1": { ...machines["worker-1"], host: "w1.example.com" } };
 
@@ -28,7 +28,7 @@ describe("machines that are there", () => {
         );
     });
 
-    it("are asked for on no other platform", () => {
+    it("are ignored on other platforms", () => {
         assert.deepEqual(problemsOf({ hosts: { "worker-7": machines["worker-1"] } }), []);
     });
 
@@ -71,7 +71,7 @@ describe("machines that are there", () => {
         },
     ];
     for (const { title, given } of good) {
-        it(`are good when ${title}`, () => {
+        it(`are accepted when ${title}`, () => {
             assert.deepEqual(problemsOf({ ...small, ...given }), []);
         });
     }

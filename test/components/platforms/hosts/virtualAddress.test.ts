@@ -28,7 +28,7 @@ describe("virtualAddress", () => {
         { title: "itself as the endpoint", given: { hosts: pair, controlPlaneEndpoint: "10.0.0.100:6443" } },
     ];
     for (const { title, given } of good) {
-        it(`takes ${title}`, () => {
+        it(`accepts ${title}`, () => {
             assert.deepEqual(problemsOf({ ...small, ...given }), []);
         });
     }
@@ -98,7 +98,7 @@ describe("virtualAddress", () => {
     }
 });
 
-describe("the machines of a virtual address", () => {
+describe("the machines that share a virtual address", () => {
     const forms = [
         {
             title: "are the two load balancers, as HAProxy says of itself",
@@ -127,7 +127,7 @@ describe("the machines of a virtual address", () => {
         });
     }
 
-    it("have the password in what is secret only", async () => {
+    it("get the VRRP password in the secret stdin, not in the triggers", async () => {
         const { engine } = await made({ hosts: alone });
 
         const share = (await engine.resources()).find(({ name }) => name === "control-plane-1-address");
@@ -135,14 +135,14 @@ describe("the machines of a virtual address", () => {
         assert.match(JSON.stringify(share?.inputs["triggers"]), /auth_pass \\n/);
     });
 
-    it("get the next description before they end the last one", async () => {
+    it("apply a new keepalived configuration before the old one is deleted", async () => {
         const { engine } = await made({ hosts: alone });
 
         const share = (await engine.resources()).find(({ name }) => name === "control-plane-1-address");
         assert.equal(share?.options.deleteBeforeReplace, false);
     });
 
-    it("have it before any node is prepared, but where a control plane that comes later may wait for others", async () => {
+    it("set up the address before any node is prepared, except the control planes of an existing cluster", async () => {
         const ways = [
             { given: { hosts: alone }, exists: false, expected: 4 },
             { given: { hosts: alone }, exists: true, expected: 1 },

@@ -10,14 +10,14 @@ import { nodeNames } from "../../../../config/rules/nodes";
 import { configOf } from "../../../support/configOf";
 
 describe("localAddress", () => {
-    it("gives each machine a fixed place in the subnet", () => {
+    it("gives each machine a fixed address in the subnet", () => {
         assert.equal(localAddress("172.30.0.0/24", "load-balancer"), "172.30.0.5");
         assert.equal(localAddress("172.30.0.0/24", "control-plane-1"), "172.30.0.11");
         assert.equal(localAddress("172.30.0.0/24", "worker-1"), "172.30.0.101");
         assert.equal(localAddress("10.20.0.0/16", "worker-200"), "10.20.1.44");
     });
 
-    it("gives no address twice, and none of the last five", () => {
+    it("assigns unique addresses, and none of the subnet's last five", () => {
         fc.assert(
             fc.property(
                 fc.constantFrom(1, 3, 5, 7),
@@ -37,7 +37,7 @@ describe("localAddress", () => {
         );
     });
 
-    it("knows no other names", () => {
+    it("refuses an invalid machine name", () => {
         assert.throws(() => localAddress("172.30.0.0/24", "worker-0"), {
             message: "worker-0 is not the name of a local machine",
         });
@@ -89,7 +89,7 @@ describe("assignHosts", () => {
         });
     }
 
-    it("refuses a machine too many", () => {
+    it("refuses a new machine when all addresses are in use", () => {
         assert.throws(() => assignHosts([...Object.keys(all), "new-1"], all), {
             message: "all 60 IP addresses reserved for workerPools nodes are in use",
         });

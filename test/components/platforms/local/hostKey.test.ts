@@ -13,7 +13,7 @@ describe("deriveHostKey", () => {
         );
     });
 
-    it("gives a private key that OpenSSH reads and can sign with", () => {
+    it("returns a private key that OpenSSH can read and sign with", () => {
         const node = fakeNode();
         const keygen = (args: string, input = ""): string =>
             execFileSync("ssh-keygen", args.split(" "), {

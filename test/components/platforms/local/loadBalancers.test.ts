@@ -21,7 +21,7 @@ describe("load balancers of platform local", () => {
         [{ localSshPort: 16443 }, /^localSshPort: 16443 is already used as localApiPort/],
         [{ localSshPort: 70000 }, /^localSshPort: 70000 /],
     ] as const) {
-        it(`are checked: ${JSON.stringify(given)}`, () => {
+        it(`are validated: ${JSON.stringify(given)}`, () => {
             assert.match(problemsOf(given).join("\n"), expected);
         });
     }
@@ -37,14 +37,14 @@ describe("load balancers of platform local", () => {
         });
     }
 
-    it("tell that the second one takes the address", () => {
+    it("report that the API address moves to a newly added load-balancer-2", () => {
         assert.match(
             effectLines(factsOf({}), factsOf(pair)).join("\n"),
             /load-balancer-2: the API server's IP moves to this machine/,
         );
     });
 
-    it("come so that the second one serves before the first one is made", async () => {
+    it("are ordered so that load-balancer-2 serves before load-balancer is created", async () => {
         const engine = await mockCluster(pair);
 
         const all = await engine.resources();
@@ -54,7 +54,7 @@ describe("load balancers of platform local", () => {
         }
     });
 
-    it("are the way to all other machines with localSshPort", async () => {
+    it("act as the SSH jump host for other machines with localSshPort", async () => {
         const engine = await mockCluster(overPort);
 
         const { connection } = await stepOf(engine, "worker-1-prepare");

@@ -11,7 +11,7 @@ describe("local-machine.sh", () => {
         node = fakeNode();
     });
 
-    it("removes its container, and is done when there is none", () => {
+    it("removes its container, and succeeds if there is none", () => {
         node.stub("docker", "[[ $1 != inspect ]]");
 
         assert.equal(remove().status, 0);
@@ -19,7 +19,7 @@ describe("local-machine.sh", () => {
         assert.equal(remove().status, 0);
     });
 
-    it("has what is frozen in its container go on when that does not end", () => {
+    it("thaws frozen processes if its container cannot be removed", () => {
         node.write("/sys/fs/cgroup/freezer/tasks");
         node.stub("docker", '[[ $1 != rm || -e $LOG/thawed ]] || exit 1; [[ $1 != run ]] || touch "$LOG/thawed"');
 
@@ -27,14 +27,14 @@ describe("local-machine.sh", () => {
         assert.match(node.calls("docker run")[0] ?? "", / --volume \S+\/sys\/fs\/cgroup\/freezer:\/freezer .*THAWED/);
     });
 
-    it("mounts no freezer with cgroup v2, where Docker would make a cgroup of that name", () => {
+    it("does not mount the freezer with cgroup v2, where Docker would create a cgroup of that name", () => {
         node.stub("docker", "[[ $1 != rm ]]");
 
         assert.equal(remove().status, 97);
         assert.deepEqual(node.calls("docker run"), []);
     });
 
-    it("says why its container does not go", () => {
+    it("reports why its container cannot be removed", () => {
         node.stub("docker", "[[ $1 != rm ]] || { echo 'did not receive an exit event'; exit 1; }");
 
         const run = remove();
@@ -46,7 +46,7 @@ describe("local-machine.sh", () => {
         );
     });
 
-    it("takes no container for gone while Docker does not answer", () => {
+    it("does not treat the container as removed if Docker is unreachable", () => {
         const words = "dial unix /var/run/docker.sock: connect: no such file or directory";
         node.stub("docker", `echo '${words}' >&2; exit 1`);
 

@@ -23,7 +23,7 @@ describe("local-network.sh", () => {
         "Error: No such network: e2e",
         "Error: unable to find network with name or ID e2e: network not found",
     ].forEach((words) => {
-        it(`is done when there is none: ${words}`, () => {
+        it(`succeeds if the network does not exist: ${words}`, () => {
             node.stub("docker", `echo '${words}' >&2; exit 1`);
 
             assert.equal(remove().status, 0);
@@ -35,7 +35,7 @@ describe("local-network.sh", () => {
         "dial unix /var/run/docker.sock: connect: no such file or directory",
         "bash: line 30: docker: command not found",
     ].forEach((words) => {
-        it(`takes no network for gone while Docker does not answer: ${words}`, () => {
+        it(`does not treat the network as removed if Docker is unreachable: ${words}`, () => {
             node.stub("docker", `echo '${words}' >&2; exit 1`);
 
             const run = remove();

@@ -8,7 +8,7 @@ import { newData } from "../../../support/firstUpdate";
 import { type MockPulumi, mockPulumi } from "../../../support/mockPulumi";
 
 describe("a local machine", () => {
-    it("is described by its address, and made anew when that changes", async () => {
+    it("shows its address in a preview, and is replaced when the address changes", async () => {
         const engine = await machines({});
 
         assert.deepEqual(await described(engine, "control-plane-1"), { address: "172.30.0.11", publish: "" });
@@ -16,7 +16,7 @@ describe("a local machine", () => {
         assert.deepEqual(await triggersOf(engine, "load-balancer"), ["172.30.0.5", "127.0.0.1:16443:6443"]);
     });
 
-    it("of another generation is another machine, and no other one is", async () => {
+    it("is replaced when its generation changes, without affecting other machines", async () => {
         const engine = await machines({}, { generations: { "control-plane-1": 2, "worker-1": 2 } });
 
         assert.deepEqual(await described(engine, "control-plane-1"), {
@@ -28,7 +28,7 @@ describe("a local machine", () => {
         assert.deepEqual(await triggersOf(engine, "worker-2"), ["172.30.0.102", ""]);
     });
 
-    it("of another origin of the cluster's data is another machine, the load balancer's too", async () => {
+    it("is replaced on a restore, even if it is the load balancer", async () => {
         const engine = await machines({}, { restore: { origin: "1: a.db, sha256 abc" } });
 
         assert.deepEqual(await described(engine, "control-plane-1"), {
@@ -40,7 +40,7 @@ describe("a local machine", () => {
         assert.deepEqual((await triggersOf(engine, "load-balancer")).at(-1), "restore 1: a.db, sha256 abc");
     });
 
-    it("is made after the cluster's data", async () => {
+    it("is created after the cluster data resource", async () => {
         const engine = await machines({});
 
         const { urn } = await engine.resource("stack-data");
@@ -51,7 +51,7 @@ describe("a local machine", () => {
         assert.ok(made.every(({ options }) => options.dependsOn.includes(urn)));
     });
 
-    it("has the size of its pool, and another size is another machine", async () => {
+    it("has the size of its pool, and is replaced when the size changes", async () => {
         const engine = await machines({ workerPools: { big: { count: 1, cpus: 4, memory: "8Gi" } } });
 
         assert.deepEqual(await triggersOf(engine, "big-1"), ["172.30.0.40", "", "cpus 4", "memoryMebibytes 8192"]);
@@ -69,7 +69,7 @@ describe("a local machine", () => {
         assert.deepEqual(options.ignoreChanges, ["create", "update", "delete", "stdin"]);
     });
 
-    it("is another load balancer with another generation", async () => {
+    it("that is the load balancer is also replaced when its generation changes", async () => {
         const engine = await machines({}, { generations: { "load-balancer": 2 } });
 
         assert.deepEqual(await triggersOf(engine, "load-balancer"), [
@@ -79,13 +79,13 @@ describe("a local machine", () => {
         ]);
     });
 
-    it("keeps the host that it was assigned", async () => {
+    it("keeps its assigned address", async () => {
         const engine = await machines({ workerPools: { gpu: { count: 1 } } }, { hosts: { "gpu-1": 55 } });
 
         assert.deepEqual(await triggersOf(engine, "gpu-1"), ["172.30.0.55", ""]);
     });
 
-    it("names its pool", async () => {
+    it("has a role and a pool", async () => {
         await mockPulumi({ outputs: clusterOutputs });
         const config = configOf({ workerPools: { gpu: { count: 1 } } });
         const records = { hosts: { "gpu-1": 40 }, generations: {}, restore: neverRestored };

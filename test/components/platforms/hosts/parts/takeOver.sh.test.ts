@@ -27,7 +27,7 @@ describe("take-over.sh", () => {
         }
     });
 
-    it("claims a node of plain kubeadm and copies its files, once", () => {
+    it("claims a plain kubeadm node and backs up its files, only once", () => {
         assert.equal(run().status, 0);
         const files = node.files();
 
@@ -36,7 +36,7 @@ describe("take-over.sh", () => {
         assert.deepEqual([run().stdout, node.files()], ["node-1: claiming the machine\n", files]);
     });
 
-    it("replaces the claim of a lost state, and keeps its date", () => {
+    it("replaces the claim of a lost Pulumi state, and keeps its modification time", () => {
         claimedBy("prod lost");
         utimesSync(node.path(mark), 1000, 1000);
 
@@ -50,7 +50,7 @@ describe("take-over.sh", () => {
         ["if the Node's annotation cannot be removed", "prod lost", "exit 1", "create", 97],
         ["of another state in a delete", "prod newer", "", "delete", 0],
     ] as const) {
-        it(`leaves the claim ${title}`, () => {
+        it(`keeps the claim ${title}`, () => {
             claimedBy(owner);
             node.stub("kubectl", kubectl);
 
