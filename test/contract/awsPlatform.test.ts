@@ -22,7 +22,7 @@ describe("platform aws under the real engine, with a stand-in for AWS", () => {
     });
 
     ["staging", "production"].forEach((name) => {
-        it(`previews the example stack ${name} with nothing to ask for, and shows no secret`, async () => {
+        it(`previews the example stack ${name} without further configuration, and shows no secret`, async () => {
             const stack = await stackOf(name, program);
 
             const { stdout, changeSummary } = await stack.preview({ color: "never", diff: true });
@@ -33,7 +33,7 @@ describe("platform aws under the real engine, with a stand-in for AWS", () => {
         });
     });
 
-    it("previews a cluster behind a bastion that is there, and shows no key", async () => {
+    it("previews a cluster behind an existing bastion, and shows no private key", async () => {
         const stack = await stackOf("staging", program);
         const privateSubnets = ["subnet-1a", "subnet-1b", "subnet-1c"];
         await stack.setConfig("awsVpc", { value: JSON.stringify({ id: "vpc-1a", privateSubnets }) });
@@ -49,7 +49,7 @@ describe("platform aws under the real engine, with a stand-in for AWS", () => {
         assert.doesNotMatch(stdout, /ec2\/eip/);
     });
 
-    describe("that has made the machines of staging", () => {
+    describe("after creating the machines of staging", () => {
         let generations: Record<string, number> = {};
         let stack: Stack;
 
@@ -62,14 +62,14 @@ describe("platform aws under the real engine, with a stand-in for AWS", () => {
             await stack.up();
         });
 
-        it("keeps no key in the state as it is", () => {
+        it("stores no plaintext key in the state", () => {
             const state = stacks.stateOf("machines");
 
             assert.ok(state.includes("machines-worker-1-user-data"));
             assert.equal(/PRIVATE KEY|ssh_keys/.test(state), false);
         });
 
-        it("has nothing to do a second time", async () => {
+        it("changes nothing in a second update", async () => {
             const { summary } = await stack.up({ expectNoChanges: true });
 
             assert.deepEqual(Object.keys(summary.resourceChanges ?? {}), ["same"]);
@@ -81,7 +81,7 @@ describe("platform aws under the real engine, with a stand-in for AWS", () => {
             assert.deepEqual(await stacks.up(stack), []);
         });
 
-        it("makes another machine before the one that it replaces ends, with its place behind the load balancer", async () => {
+        it("creates a replacement machine and its target group attachment before deleting the old ones", async () => {
             generations = { "control-plane-1": 1 };
 
             assert.deepEqual(await stacks.up(stack), [
@@ -92,9 +92,9 @@ describe("platform aws under the real engine, with a stand-in for AWS", () => {
             ]);
         });
 
-        it("gives only the successor the newer image", async () => {
+        it("uses the newer image only for the replacement", async () => {
             const exported = await stack.exportStack();
-            // Its type says any.
+            // The SDK types `deployment` as any.
             const { resources } = exported.deployment as { resources: { urn: string; inputs?: { ami?: string } }[] };
             const images = resources.flatMap(({ urn, inputs }) =>
                 inputs?.ami === undefined ? [] : [`${urn.split("::machines-")[1] ?? ""} ${inputs.ami}`],
@@ -110,7 +110,7 @@ describe("platform aws under the real engine, with a stand-in for AWS", () => {
             ]);
         });
 
-        it("gives the address of the bastion to the one that replaces it, and changes nothing else", async () => {
+        it("moves the bastion's Elastic IP to its replacement, and changes nothing else", async () => {
             generations = { ...generations, bastion: 1 };
 
             assert.deepEqual(await stacks.up(stack), [
@@ -121,7 +121,7 @@ describe("platform aws under the real engine, with a stand-in for AWS", () => {
             ]);
         });
 
-        it("shows in a preview of another bastion no change of what is reached over it", async () => {
+        it("previews a bastion replacement without a change to knownHosts", async () => {
             generations = { ...generations, bastion: 2 };
 
             const { stdout } = await stack.preview({ color: "never", diff: true });
@@ -130,14 +130,14 @@ describe("platform aws under the real engine, with a stand-in for AWS", () => {
             assert.doesNotMatch(stdout, /~ knownHosts/);
         });
 
-        it("leaves the address of a bastion where it is that had it by an earlier version", async () => {
+        it("only adds an EipAssociation if an earlier version attached the bastion's Elastic IP directly", async () => {
             generations = { ...generations, bastion: 1 };
             await stack.importStack(attachedByItself(await stack.exportStack()));
 
             assert.deepEqual(await stacks.up(stack), ["make EipAssociation machines-bastion"]);
         });
 
-        it("makes another machine for another type of instance, instead of stopping all of a pool", async () => {
+        it("replaces machines when the instance type changes, instead of stopping the whole pool", async () => {
             await stack.setConfig("awsMachines", { value: '{"worker":{"type":"m7g.large"}}' });
 
             assert.deepEqual((await stacks.up(stack)).sort(), [
@@ -149,15 +149,15 @@ describe("platform aws under the real engine, with a stand-in for AWS", () => {
         });
     });
 
-    /** A stack of this program with the configuration of an example; "machines" has that of staging. */
+    /** Creates a stack with the configuration of an example; "machines" uses that of staging. */
     function stackOf(name: string, inline: PulumiFn): Promise<Stack> {
         return stacks.make(name, name === "machines" ? "staging" : name, inline);
     }
 });
 
-/** The state of a stack whose bastion's address was given the instance, instead of a resource that attaches it. */
+/** Rewrites a state so that the bastion's Elastic IP is attached by its `instance` input, not by an EipAssociation. */
 function attachedByItself({ version, deployment }: Deployment): Deployment {
-    // Its type says any.
+    // The SDK types `deployment` as any.
     const { resources, ...others } = deployment as { readonly resources: readonly Recorded[] };
     const isAttachment = ({ type }: Recorded): boolean => type === "aws:ec2/eipAssociation:EipAssociation";
     const instance = resources.find(isAttachment)?.inputs?.instanceId;

@@ -5,7 +5,7 @@ import { snapshot, snapshotFile } from "../support/snapshot";
 import { AwsStacks } from "./support/awsStacks";
 import { requireEngine } from "./support/requireEngine";
 
-/** Whether a step is one of this node, or the look at the cluster's DNS that follows when one has come or gone. */
+/** Whether a step belongs to this node, or is the DNS check that runs after a node joins or leaves. */
 function isAbout(step: string, node: string): boolean {
     return step.includes(node) || / Command \S+-dns$/.test(step);
 }
@@ -28,11 +28,11 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         stacks.remove();
     });
 
-    it("has nothing to do a second time", async () => {
+    it("changes nothing in a second update", async () => {
         await stack.up({ expectNoChanges: true });
     });
 
-    it("shows of a control plane that is replaced that the other machine comes before it goes, and of no other node a step", async () => {
+    it("previews a control plane's replacement as create-before-delete, with no steps for other nodes", async () => {
         await set("replace", ["control-plane-1"]);
         const steps = await previewed();
 
@@ -46,7 +46,7 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         );
     });
 
-    it("makes another control plane a member before it evicts the one in its place, and that one's machine goes last", async () => {
+    it("joins the new control plane before evicting the old one, and deletes the old machine last", async () => {
         const log = await stacks.up(stack);
 
         assert.deepEqual(
@@ -66,8 +66,8 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         await stack.up({ expectNoChanges: true });
     });
 
-    it("has all others as members before it evicts any, where all nodes are replaced", async () => {
-        // The engine is not told by a stand-in that the type is what changed; it sees the other image.
+    it("joins all new nodes before evicting any old one when all nodes are replaced", async () => {
+        // The stand-in does not tell the engine that the type changed, so a new image forces the replacement.
         stacks.publish("ami-2");
         await set("awsMachines", { "control-plane": { type: "m7g.large" }, worker: { type: "m7g.large" } });
 
@@ -82,7 +82,7 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         assert.ok(Math.max(...evicted) < Math.min(...ended));
     });
 
-    it("goes on after it was killed in the middle, and evicts when the others are members", async () => {
+    it("resumes after being killed during a join, and evicts old nodes only once the new ones have joined", async () => {
         await set("replace", ["control-plane-2", "worker-1"]);
         const before = await stacks.upAndKill(stack, "make Command control-plane-2-join");
 
@@ -104,12 +104,12 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         await stack.up({ expectNoChanges: true });
     });
 
-    it("goes on after it was killed while it evicted", async () => {
+    it("resumes after being killed during an eviction", async () => {
         await set("replace", ["control-plane-3"]);
         const log = await stacks.upAndKill(stack, "end Command control-plane-3-admit");
 
         assert.ok(log.includes("make Command control-plane-3-membership"));
-        // The update that admitted the new machine was not completed: it is asked whether it is a node by now.
+        // The update that admitted the new machine was interrupted, so `admit` checks whether it has joined.
         assert.deepEqual(
             (await stacks.up(stack)).filter((line) => /Instance|-admit$/.test(line)),
             [
@@ -120,7 +120,7 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         );
     });
 
-    it("evicts both when a change that was interrupted is taken back", async () => {
+    it("evicts both the old and the half-joined node when an interrupted replacement is reverted", async () => {
         await set("replace", ["control-plane-1"]);
         await stacks.upAndKill(stack, "make Command control-plane-1-join");
         await set("replace", []);
@@ -139,7 +139,7 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         await stack.up({ expectNoChanges: true });
     });
 
-    it("ends all machines before a restore makes others, those of a change that was interrupted too, and evicts nobody", async () => {
+    it("deletes each machine before a restore recreates it, even after an interrupted replacement, and evicts no node", async () => {
         await set("replace", ["control-plane-1"]);
         await stacks.upAndKill(stack, "make Command control-plane-1-join");
         await set("restoreFrom", snapshotFile(snapshot()));
@@ -164,14 +164,14 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         "make Command surge-init",
         "make Command control-plane-3-join",
     ]) {
-        it(`evicts nobody when it goes on with a restore that was killed at: ${moment}`, async () => {
+        it(`evicts no node when it resumes a restore that was killed at: ${moment}`, async () => {
             await set("restoreFrom", snapshotFile(snapshot()));
             const before = await stacks.upAndKill(stack, moment);
 
             const log = await stacks.up(stack);
 
             assert.deepEqual(evictionsIn([...before, ...log]), []);
-            // What an engine makes in its last moment is not in its state, and is made again.
+            // A resource created just before the kill is missing from the state, and is created again.
             assert.deepEqual(
                 [...new Set([...before, ...log])].filter((line) => line.startsWith("make Instance")).sort(),
                 nodes.map((name) => `make Instance machines-${name}`),
@@ -180,7 +180,7 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         });
     }
 
-    it("evicts as before when it was restored", async () => {
+    it("evicts replaced nodes again after a restore", async () => {
         await set("replace", ["worker-1"]);
 
         assert.deepEqual(evictionsIn(await stacks.up(stack)), ["end Command worker-1-admit"]);
@@ -261,7 +261,7 @@ function evictionsIn(log: readonly string[]): string[] {
     return log.filter((line) => /^end Command .*-admit$/.test(line));
 }
 
-/** Where a line is in a log. */
+/** The index of a line in a log. Fails if the line is missing. */
 function at(log: readonly string[], line: string): number {
     const index = log.indexOf(line);
     assert.notEqual(index, -1, `${line} is not in:\n${log.join("\n")}`);

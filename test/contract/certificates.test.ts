@@ -9,7 +9,7 @@ import { requireEngine } from "./support/requireEngine";
 
 const day = 24 * 3600 * 1000;
 
-describe("certificates of the program's own, under the real engine and its tls plugin", () => {
+describe("certificates that the program issues, under the real engine and its tls plugin", () => {
     const folder = mkdtempSync(join(tmpdir(), "certificates-"));
     let stack: Stack;
 
@@ -40,14 +40,14 @@ describe("certificates of the program's own, under the real engine and its tls p
     ];
 
     ages.forEach(({ daysLeft, due }) => {
-        it(`are made anew when due, without a refresh: ${String(due.length)} with ${String(daysLeft)} days left`, async () => {
+        it(`are renewed when due, without a refresh: ${String(due.length)} with ${String(daysLeft)} days left`, async () => {
             await age(daysLeft);
 
             assert.deepEqual(await renewed(), due);
         });
     });
 
-    /** Has the state say that all certificates have so many days left. */
+    /** Edits the state so that all certificates expire in this many days. */
     async function age(daysLeft: number): Promise<void> {
         const state = await stack.exportStack();
         for (const { outputs } of certificatesOf(state.deployment)) {
@@ -56,7 +56,7 @@ describe("certificates of the program's own, under the real engine and its tls p
         await stack.importStack(state);
     }
 
-    /** The names of those that an update makes anew. */
+    /** Runs an update and returns the names of the certificates that it renewed. */
     async function renewed(): Promise<string[]> {
         const before = await texts();
         await stack.up();
@@ -64,7 +64,7 @@ describe("certificates of the program's own, under the real engine and its tls p
         return [...after.keys()].filter((name) => after.get(name) !== before.get(name)).sort();
     }
 
-    /** The certificates by their names. */
+    /** The PEM of each certificate by name. */
     async function texts(): Promise<Map<string, unknown>> {
         const state = await stack.exportStack();
         return new Map(certificatesOf(state.deployment).map(({ urn, outputs }) => [nameOf(urn), outputs.certPem]));

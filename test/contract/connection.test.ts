@@ -57,7 +57,7 @@ describe("the connection of a remote command", () => {
             assert.equal(outputs["stdout"], "in");
         });
 
-        it("opens an encrypted private key with its password", async () => {
+        it("decrypts a private key with its password", async () => {
             const passphrase = "open sesame";
             const encrypted = keyPair(passphrase);
             const target = await SshServer.start({ authorizedKey: encrypted.public });
@@ -80,7 +80,7 @@ describe("the connection of a remote command", () => {
             assert.equal(outputs["stdout"], "in");
         });
 
-        it("tries a refused login again, then says what it tried", async () => {
+        it("reports the number of failed attempts when the login is refused", async () => {
             await assert.rejects(
                 plugin.create(type, { connection: { ...server.connection, password: "wrong" }, create: "true" }),
                 /^Error: after 1 failed attempts: ssh: handshake failed: ssh: unable to authenticate/,
@@ -126,7 +126,7 @@ describe("the connection of a remote command", () => {
     });
 
     describe("the host key", () => {
-        it("is not looked at when none is given", async () => {
+        it("is not verified when none is configured", async () => {
             const connection = without("hostKey", server.connection);
 
             const { outputs } = await plugin.create(type, { connection, create: "echo in" });
@@ -134,7 +134,7 @@ describe("the connection of a remote command", () => {
             assert.equal(outputs["stdout"], "in");
         });
 
-        it("is refused when it is another", async () => {
+        it("is refused when it does not match", async () => {
             const connection = { ...server.connection, hostKey: login.public };
             const logins = server.logins;
 
@@ -154,7 +154,7 @@ describe("the connection of a remote command", () => {
     });
 
     describe("dialling", () => {
-        it("tries again as often as dialErrorLimit says, counts aloud, and gives the last error", async () => {
+        it("retries up to dialErrorLimit, logs each attempt, and reports the last error", async () => {
             const port = await freePort();
             const before = plugin.log.length;
             const start = performance.now();
@@ -202,7 +202,7 @@ describe("the connection of a remote command", () => {
             await bastion.stop();
         });
 
-        it("carries the connection", async () => {
+        it("forwards the connection", async () => {
             const connection = { ...server.connection, proxy: bastion.connection };
 
             const { outputs } = await plugin.create(type, { connection, create: "echo behind" });
@@ -236,11 +236,10 @@ describe("the connection of a remote command", () => {
     });
 });
 
-/** A port of this computer on which nothing listens. */
 async function freePort(): Promise<number> {
     const server = createServer().listen(0, "127.0.0.1");
     await once(server, "listening");
-    // An address of a TCP server that listens.
+    // A listening TCP server always returns an AddressInfo.
     const { port } = server.address() as AddressInfo;
     server.close();
     await once(server, "close");

@@ -31,7 +31,7 @@ describe("command:remote:CopyToRemote", () => {
         await rm(folder, { recursive: true });
     });
 
-    it("copies a text, and makes the folders that are missing", async () => {
+    it("copies a text asset, and creates missing folders", async () => {
         const remotePath = join(folder, "new", "file");
 
         await plugin.create(type, { connection: server.connection, source: textAsset("content"), remotePath });
@@ -39,7 +39,7 @@ describe("command:remote:CopyToRemote", () => {
         assert.equal(await readFile(remotePath, "utf8"), "content");
     });
 
-    it("copies another text on an update", async () => {
+    it("overwrites the file on an update", async () => {
         const inputs = { connection: server.connection, remotePath: join(folder, "file") };
         const created = await plugin.create(type, { ...inputs, source: textAsset("a longer text") });
 
@@ -48,7 +48,7 @@ describe("command:remote:CopyToRemote", () => {
         assert.equal(await readFile(inputs.remotePath, "utf8"), "short");
     });
 
-    it("connects nowhere in a preview", async () => {
+    it("does not connect in a preview", async () => {
         const logins = server.logins;
         const inputs = { connection: server.connection, source: textAsset(""), remotePath: join(folder, "file") };
 

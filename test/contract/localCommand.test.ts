@@ -97,7 +97,7 @@ describe("command:local:Command", () => {
         assert.equal(outputs["stdout"], "inherited added");
     });
 
-    it("hands the command to another interpreter as its last argument", async () => {
+    it("passes the command to a custom interpreter as its last argument", async () => {
         const { outputs } = await plugin.create(type, { create: "a b", interpreter: ["printf", "%s.%s", "first"] });
 
         assert.equal(outputs["stdout"], "first.a b");

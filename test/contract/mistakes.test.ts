@@ -191,7 +191,7 @@ const mistakes: readonly Mistake[] = [
 describe("the program, when its operator makes mistakes,", () => {
     const newOwner = playMistakes({ first, second: { deletionProtection: true } }, mistakes);
 
-    it("keeps the version when kubernetesVersion is removed, and asks no machine", () => {
+    it("keeps the version when kubernetesVersion is removed, and queries no machine", () => {
         const owner = newOwner();
         owner.stack.simulate("ssh", "api foreign");
 

@@ -15,7 +15,7 @@ interface Manifest {
 describe("the plugin for other languages", () => {
     const own = manifestOf("plugin");
 
-    it("has the version and the packages of the component", () => {
+    it("has the same version and dependencies as the component", () => {
         const { version, dependencies, devDependencies } = manifestOf(".");
 
         assert.equal(own.version, version);

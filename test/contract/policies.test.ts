@@ -51,7 +51,7 @@ describe("the policy pack, as the real engine runs it", function () {
             stack.remove();
         });
 
-        it("refuses what breaks a rule, and advises where the stack says so", () => {
+        it("refuses violations of mandatory rules, and only warns about advisory ones", () => {
             const image = "spec: { template: { spec: { containers: [{ name: coredns, image: coredns/coredns }] } } }";
             const config = { kubernetesVersion: "1.35.9", patches: { "corednsdeployment.yaml": image } };
 
@@ -72,9 +72,9 @@ describe("the policy pack, as the real engine runs it", function () {
             assert.deepEqual(happens, []);
         });
 
-        it("is silent about a cluster that keeps to all rules", () => {
+        it("reports no violation for a compliant cluster", () => {
             const config = { apiServerExtraArgs: flags, controlPlaneFiles, deletionProtection: true };
-            // All connections of a cluster that is there are known.
+            // Once the cluster exists, the preview knows all of its connections.
             stack.up(config);
 
             const { refused, advice, happens } = said({ ...config, workerNodes: 3 }, {});
@@ -159,13 +159,13 @@ describe("the policy pack, as the real engine runs it", function () {
             controlPlaneFiles: JSON.stringify(controlPlaneFiles),
         };
 
-        it("refuses machines in one zone, and SSH for everybody", async () => {
+        it("refuses machines in one zone, and SSH from anywhere", async () => {
             const one = { awsZones: '["eu-central-1a"]', controlPlaneNodes: "1", awsAllowedCidrs: '["0.0.0.0/0"]' };
 
             assert.deepEqual(await broken("one", program, { ...allFlags, ...one }), ["one-zone", "open-to-the-world"]);
         });
 
-        it("takes machines in three zones, and SSH for a network", async () => {
+        it("accepts machines in three zones, and SSH from a restricted CIDR", async () => {
             assert.deepEqual(await broken("three", program, allFlags), []);
         });
 
@@ -189,7 +189,7 @@ describe("the policy pack, as the real engine runs it", function () {
             });
         });
 
-        /** The rules that keep a preview from succeeding. */
+        /** The mandatory rules that fail a preview. */
         async function broken(
             name: string,
             run: PulumiFn,

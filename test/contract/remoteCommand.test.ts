@@ -43,7 +43,7 @@ describe("command:remote:Command", () => {
             assert.deepEqual(server.commands, ["true"]);
         });
 
-        it("connects nowhere without `create`", async () => {
+        it("does not connect without `create`", async () => {
             const created = await plugin.create(type, { connection: server.connection });
 
             assert.equal(server.logins, 0);
@@ -78,7 +78,7 @@ describe("command:remote:Command", () => {
             assert.deepEqual(server.commands, ["echo gone"]);
         });
 
-        it("connects nowhere without `delete`", async () => {
+        it("runs nothing on deletion without `delete`", async () => {
             const created = await plugin.create(type, { connection: server.connection, create: "true" });
 
             await plugin.delete(type, created);
@@ -143,7 +143,7 @@ describe("command:remote:Command", () => {
             assert.equal(outputs["stderr"], "err");
         });
 
-        it("hands over stdin byte for byte", async () => {
+        it("passes stdin byte for byte", async () => {
             const stdin = "a 'quoted' \"line\" $(id) `id` \\ \u00e9\u{1f980}\n\n\tend";
 
             const { outputs } = await plugin.create(type, { connection: server.connection, create: "cat", stdin });
@@ -151,7 +151,7 @@ describe("command:remote:Command", () => {
             assert.equal(outputs["stdout"], stdin);
         });
 
-        it("hands over 1 MB of stdin", async () => {
+        it("passes 1 MB of stdin", async () => {
             const stdin = "0123456789abcde\n".repeat(65536);
             const create = "sha256sum | cut -d ' ' -f 1";
 
@@ -160,7 +160,7 @@ describe("command:remote:Command", () => {
             assert.equal(outputs["stdout"], createHash("sha256").update(stdin).digest("hex"));
         });
 
-        it("ends stdin at once when there is none", async () => {
+        it("closes stdin immediately when there is no input", async () => {
             const { outputs } = await plugin.create(type, { connection: server.connection, create: "cat; echo end" });
 
             assert.equal(outputs["stdout"], "end");
@@ -197,7 +197,7 @@ describe("command:remote:Command", () => {
     });
 
     describe("environment", () => {
-        it("sets variables that the server admits", async () => {
+        it("sets variables that the server accepts", async () => {
             const environment = { GREETING: "hello world" };
             const create = 'echo "$GREETING"';
 
@@ -216,7 +216,7 @@ describe("command:remote:Command", () => {
             assert.deepEqual(server.commands, []);
         });
 
-        it("gives an update the output of the command before it", async () => {
+        it("passes the previous command's output to an update", async () => {
             const update = 'echo "$PULUMI_COMMAND_STDOUT/$PULUMI_COMMAND_STDERR"';
             const inputs = { connection: server.connection, create: "echo out; echo err >&2", update };
             const created = await plugin.create(type, inputs);
@@ -226,7 +226,7 @@ describe("command:remote:Command", () => {
             assert.equal(updated.outputs["stdout"], "out/err");
         });
 
-        it("keeps that output back with addPreviousOutputInEnv: false", async () => {
+        it("omits the previous output with addPreviousOutputInEnv: false", async () => {
             const update = 'echo "${PULUMI_COMMAND_STDOUT-unset}"';
             const inputs = { connection: server.connection, create: "echo out", update, addPreviousOutputInEnv: false };
             const created = await plugin.create(type, inputs);
@@ -236,7 +236,7 @@ describe("command:remote:Command", () => {
             assert.equal(updated.outputs["stdout"], "unset");
         });
 
-        it("only warns when the server refuses that output", async () => {
+        it("only warns when the server refuses the variables with the previous output", async () => {
             const strict = await SshServer.start();
             const inputs = { connection: strict.connection, create: "echo out", update: "echo updated" };
             const created = await plugin.create(type, inputs);

@@ -322,13 +322,13 @@ ClusterConfiguration of control-plane-1 to control-plane-3
     },
 ];
 
-describe("what documents show of a review", () => {
+describe("the sample review in the docs", () => {
     for (const [file, title] of [
         ["README.md", "a flag of the API server"],
         ["docs/tasks/state.md", "one more worker"],
         ["docs/tasks/review.md", "one worker less"],
     ] as const) {
-        it(`is all that it says, in ${file}`, () => {
+        it(`matches the complete output, in ${file}`, () => {
             const { expected } = edits.find((edit) => edit.title === title) ?? assert.fail(title);
 
             assert.ok(readFileSync(file, "utf8").includes(`\n\`\`\`\n${expected}\`\`\`\n`), expected);
@@ -382,7 +382,7 @@ describe("the review of an edit, as the real engine previews it", function () {
             stack.remove();
         });
 
-        it("have the same order, where machines of each kind come and change", () => {
+        it("have the same order when machines of several roles are added or changed", () => {
             const edit = { etcdNodes: 5, controlPlaneNodes: 5, kubelet: { maxPods: 50 } };
             const { happens } = reviewOf("dev", readPreview(stack.preview({ ...config, ...edit })));
             const events = new EventLog(stack.up({ ...config, ...edit }));
@@ -419,7 +419,7 @@ describe("the review of an edit, as the real engine previews it", function () {
         });
     });
 
-    describe("is kept to", () => {
+    describe("compared with a later review", () => {
         const flag = { apiServerExtraArgs: { "max-requests-inflight": "500" } };
         let stack: StandInStack;
 
@@ -432,13 +432,13 @@ describe("the review of an edit, as the real engine previews it", function () {
             stack.remove();
         });
 
-        it("by an update that does the same", () => {
+        it("matches for the same update", () => {
             const edit = { ...flag, workerNodes: 3, replace: ["control-plane-1"], ...withKey("second") };
 
             assert.deepEqual(differences(reviewed(edit), reviewed(edit)), []);
         });
 
-        it("not with another secret, which no preview shows", () => {
+        it("differs when a secret changes, without revealing the secret", () => {
             const before = reviewed(withKey("second"));
             const after = reviewed(withKey("third"));
 
@@ -448,7 +448,7 @@ describe("the review of an edit, as the real engine previews it", function () {
             assert.doesNotMatch(JSON.stringify([before, after]), /second|third/);
         });
 
-        it("not when the cluster has changed meanwhile", () => {
+        it("differs when the cluster has changed in between", () => {
             const before = reviewed({ ...withKey("first"), ...flag, workerNodes: 3 });
             stack.up({ ...withKey("first"), workerNodes: 3 });
 

@@ -21,7 +21,6 @@ describe("the command plugin's schema", () => {
 
     before(async () => {
         const plugin = await Plugin.start();
-        // The plugin's own description of itself.
         schema = (await plugin.schema()) as Schema;
         await plugin.stop();
     });
@@ -45,7 +44,7 @@ describe("the command plugin's schema", () => {
         assert.deepEqual(defaultsOf(schema, "command:remote:ProxyConnection"), expected);
     });
 
-    it("marks what logs in to a machine as secret", () => {
+    it("marks login credentials as secret", () => {
         const expected = ["password", "privateKey", "privateKeyPassword"];
 
         assert.deepEqual(secretsOf(schema, "command:remote:Connection"), expected);
@@ -62,7 +61,7 @@ describe("the command plugin's schema", () => {
         assert.equal(schema.resources["command:remote:Command"]?.inputProperties["triggers"]?.replaceOnChanges, true);
     });
 
-    it("knows four kinds of logging", () => {
+    it("has four logging modes", () => {
         const expected = ["stdout", "stderr", "stdoutAndStderr", "none"];
 
         assert.deepEqual(

@@ -12,8 +12,8 @@ import { SshServer } from "./support/sshServer";
 const command = "command:remote:Command";
 const copy = "command:remote:CopyToRemote";
 
-/** Behaviour that the official plugin lacks; offline/modules/command/README.md lists it. Skipped with that one. */
-describe("where the stand-in for the command plugin does better", () => {
+/** Skipped with the official plugin, which lacks this behaviour; see offline/modules/command/README.md. */
+describe("the stand-in for the command plugin, unlike the official one,", () => {
     const login = keyPair();
     let plugin: Plugin;
     let server: SshServer;
@@ -37,7 +37,7 @@ describe("where the stand-in for the command plugin does better", () => {
         await plugin.stop();
     });
 
-    it("logs a line that is longer than 64 KiB, in pieces, and goes on", async () => {
+    it("logs a line longer than 64 KiB in chunks, and continues", async () => {
         const create = "head -c 100000 /dev/zero | tr '\\0' x";
 
         const { outputs } = await plugin.create(command, { connection: server.connection, create });
@@ -52,11 +52,11 @@ describe("where the stand-in for the command plugin does better", () => {
         assert.equal(outputs["stdout"], "a\ufffdb");
     });
 
-    it("ends a command, and its connection, at the time limit of its resource", async () => {
+    it("aborts a command and closes its connection at the resource's timeout", async () => {
         const inputs = { connection: server.connection, create: "echo begun; sleep 30" };
 
         let message = "";
-        // A slow computer takes longer than a short limit to begin.
+        // On a slow computer, a short timeout can expire before the command starts.
         for (const limitSeconds of [1, 8, 25]) {
             const creation = plugin.create(command, inputs, { limitSeconds });
             message = await creation.then(String, (error: unknown) => (error as Error).message);
@@ -69,7 +69,7 @@ describe("where the stand-in for the command plugin does better", () => {
         await server.isLeft();
     });
 
-    it("ends a command, and its connection, when the engine cancels", async () => {
+    it("aborts a command and closes its connection when the engine cancels", async () => {
         const inputs = { connection: server.connection, create: "sleep 30", logging: "none" };
         const ended = assert.rejects(
             plugin.create(command, inputs),
@@ -83,7 +83,7 @@ describe("where the stand-in for the command plugin does better", () => {
         await server.isLeft();
     });
 
-    it("ends a local command with its children at the time limit of its resource", async () => {
+    it("kills a local command and its children at the resource's timeout", async () => {
         const create = "sleep 30; true";
 
         await assert.rejects(
@@ -92,10 +92,10 @@ describe("where the stand-in for the command plugin does better", () => {
         );
     });
 
-    it("holds the handshake to perDialTimeout too", async () => {
+    it("applies perDialTimeout to the handshake too", async () => {
         const silent = createServer((socket) => socket.resume()).listen(0, "127.0.0.1");
         await once(silent, "listening");
-        // An address of a TCP server that listens.
+        // A listening TCP server always returns an AddressInfo.
         const { port } = silent.address() as AddressInfo;
         const connection = { host: "127.0.0.1", port, dialErrorLimit: 0, perDialTimeout: 1 };
 
@@ -106,7 +106,7 @@ describe("where the stand-in for the command plugin does better", () => {
         silent.close();
     });
 
-    it("leaves an agent alone that is not asked anyway, since there is a private key", async () => {
+    it("ignores an unreachable agent when there is a private key", async () => {
         const connection = { ...server.connection, privateKey: login.private, agentSocketPath: "/nowhere/agent" };
 
         const { outputs } = await plugin.create(command, { connection, create: "echo in" });

@@ -22,15 +22,15 @@ describe("kernel parameters under the real engine", () => {
         stacks.remove();
     });
 
-    it("come to running nodes in a step of their own, and no other step runs", async () => {
+    it("are applied to running nodes in their own step, and no other step runs", async () => {
         assert.deepEqual(await withSysctls('{"vm.max_map_count":262144}'), doneWith("make"));
     });
 
-    it("change in place: nothing is put back in between", async () => {
+    it("are updated in place, without being reset first", async () => {
         assert.deepEqual(await withSysctls('{"vm.max_map_count":524288}'), doneWith("change"));
     });
 
-    it("are not put back on a machine that is deleted, which may be dead", async () => {
+    it("are not reset on a machine that is being deleted, since it may be dead", async () => {
         await stack.setConfig("pulumi-kubeadm:workerNodes", { value: "1" });
 
         const log = await stacks.up(stack);
@@ -42,7 +42,7 @@ describe("kernel parameters under the real engine", () => {
         );
     });
 
-    it("are put back on every node when the key goes", async () => {
+    it("are reset on every node when they are removed from `sysctls`", async () => {
         assert.deepEqual(
             await withSysctls("{}"),
             doneWith("end").filter((line) => !line.includes("worker-2")),

@@ -34,7 +34,7 @@ describe("a pool of workers under the real engine", () => {
         assert.deepEqual(ofWorkers(stack.log()), ["change Command worker-rollout"]);
     });
 
-    it("lets new workers join beside one that is dead, and names it", () => {
+    it("joins the other new workers when one is dead, and reports the dead one", () => {
         stack.upAndFail({ ...upgraded, workerNodes: 13 }, "make Command worker-5-prepare", "--continue-on-error");
 
         assert.match(stack.said, /9 of 10 joined; not joined: worker-5$/m);
@@ -42,7 +42,7 @@ describe("a pool of workers under the real engine", () => {
     });
 });
 
-describe("a cluster that no update has completed, under the real engine", () => {
+describe("a cluster whose first update has not completed, under the real engine", () => {
     const three = { controlPlaneNodes: 3, workerNodes: 1 };
     const failing = "make Command control-plane-1-settle";
     let stack: StandInStack;
@@ -56,7 +56,7 @@ describe("a cluster that no update has completed, under the real engine", () => 
         stack.remove();
     });
 
-    it("settles its nodes without turns, as it was made", () => {
+    it("settles its nodes in parallel, so that one failure does not block the others", () => {
         const log = stack.upAndFail(three, failing, "--continue-on-error");
 
         for (const step of ["control-plane-2-membership", "control-plane-3-membership", "worker-rollout"]) {
@@ -64,7 +64,7 @@ describe("a cluster that no update has completed, under the real engine", () => 
         }
     });
 
-    it("changes them in turn for another description", () => {
+    it("settles its nodes one at a time once the configuration has changed", () => {
         const changed = { ...three, apiServerExtraArgs: { "max-requests-inflight": "500" } };
 
         const log = stack.upAndFail(changed, failing, "--continue-on-error");

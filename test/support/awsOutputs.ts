@@ -1,16 +1,15 @@
 import type { runtime } from "@pulumi/pulumi";
 import { clusterOutputs } from "./clusterOutputs";
 
-/** Zones of the region that the mock of AWS has. */
+/** Availability zones of the mocked region. */
 export const zones = ["eu-central-1a", "eu-central-1b", "eu-central-1c"];
 
-/** A private key in OpenSSH's form that opens nothing. */
+/** A dummy private key in OpenSSH format. */
 export function bastionKeyOf(cipher: string): string {
     const body = Buffer.from(`openssh-key-v1\0\0\0\0${String.fromCharCode(cipher.length)}${cipher}`).toString("base64");
     return `-----BEGIN OPENSSH PRIVATE KEY-----\n${body}\n-----END OPENSSH PRIVATE KEY-----\n`;
 }
 
-/** Settings of a bastion that is there. */
 export const existingBastion = {
     awsBastion: {
         host: "bastion.example.com",
@@ -21,7 +20,7 @@ export const existingBastion = {
     awsBastionKey: bastionKeyOf("none"),
 };
 
-/** What AWS says of the VPC vpc-1a, in which any subnet is, in the zone of its last letter. */
+/** Mock lookups for the VPC vpc-1a. Every subnet belongs to it; the last letter of a subnet's ID is its zone. */
 export const anyVpc = {
     "aws:ec2/getVpc:getVpc": () => ({
         cidrBlock: "10.9.0.0/16",
@@ -39,7 +38,7 @@ export const anyVpc = {
     }),
 };
 
-/** What AWS gives beside the inputs of a resource, for `mockPulumi`. */
+/** The computed outputs of AWS resources, for `mockPulumi`. */
 export function awsOutputs(resource: runtime.MockResourceArgs): Record<string, unknown> {
     const { type, name, inputs } = resource as { type: string; name: string; inputs: Record<string, unknown> };
     switch (type) {
@@ -69,7 +68,7 @@ export function awsOutputs(resource: runtime.MockResourceArgs): Record<string, u
     }
 }
 
-/** What AWS answers when it is asked, for `mockPulumi`; other answers can be given for single functions. */
+/** The results of AWS provider functions, for `mockPulumi`. `answers` overrides individual functions. */
 export function awsResults(
     answers: Readonly<Record<string, (inputs: Record<string, unknown>) => Record<string, unknown>>> = {},
 ): (call: runtime.MockCallArgs) => Record<string, unknown> {

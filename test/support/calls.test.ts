@@ -32,14 +32,14 @@ describe("sumOf", () => {
     ];
 
     cases.forEach(({ title, callers, expected }) => {
-        it(`says how many failed, and the longest time without an answer of any caller, when ${title}`, () => {
+        it(`reports the failures and the longest gap between any caller's responses when ${title}`, () => {
             assert.deepEqual(sumOf(callers), expected);
         });
     });
 });
 
 describe("firstFailures", () => {
-    it("names the earliest three of all callers, with their times of day", () => {
+    it("lists the three earliest failures across callers, with their times of day", () => {
         const callers = new Map([
             ["worker-1", [answered(100), failed(1400), failed(62_000), failed(63_000)]],
             ["worker-2", [failed(2500), answered(2700)]],

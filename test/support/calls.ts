@@ -2,7 +2,7 @@ import { lengthOf, type Span } from "./spans";
 
 const namedFailures = 3;
 
-/** One call. Its times are milliseconds since some time that is the same for all calls of a caller. */
+/** Times are in milliseconds, from an origin that all calls of a caller share. */
 export interface Call {
     readonly began: number;
     /** When it ended. */
@@ -10,17 +10,17 @@ export interface Call {
     readonly isAnswered: boolean;
 }
 
-/** What became of the calls of one kind. */
+/** Summary of the calls of one kind. */
 export interface Calls {
     readonly all: number;
     readonly failed: number;
-    /** The longest time in which one caller had no answer. */
+    /** The longest time that any caller went without a response. */
     readonly longestGap: Span;
-    /** When the last one that failed began; undefined if none did. */
+    /** When the last failed call began; undefined if none failed. */
     readonly lastFailure: number | undefined;
 }
 
-/** The calls of several callers. */
+/** Summarizes the calls of several callers. */
 export function sumOf(callers: readonly (readonly Call[])[]): Calls {
     const gaps = callers.flatMap((calls) => {
         const ends = calls.filter(({ isAnswered }, index) => isAnswered || index === 0 || index === calls.length - 1);
@@ -39,7 +39,7 @@ export function sumOf(callers: readonly (readonly Call[])[]): Calls {
     };
 }
 
-/** The first failures of callers, by name and time of day, to be held against events. `began` is the date from which calls count. */
+/** The earliest failures with caller and time of day, to correlate with events. Call times are relative to `began`. */
 export function firstFailures(callers: ReadonlyMap<string, readonly Call[]>, began: number): string[] {
     return [...callers]
         .flatMap(([caller, calls]) => calls.filter(({ isAnswered }) => !isAnswered).map(({ at }) => ({ caller, at })))

@@ -1,6 +1,6 @@
 import type { Candidate } from "../../scripts/release/candidate";
 
-/** A commit that can be released as 1.2.0, but for what is given. */
+/** A commit that can be released as 1.2.0, with optional overrides. */
 export function candidate(given: Partial<Candidate> = {}): Candidate {
     const { version = "1.2.0" } = given;
     return {

@@ -1,10 +1,10 @@
 import type { runtime } from "@pulumi/pulumi";
 import { tlsOutputs } from "./tlsOutputs";
 
-/** A bootstrap token without its dot, as the random provider makes it. */
+/** A bootstrap token without its dot, as the random provider generates it. */
 export const tokenText = "abcdef0123456789abcdef";
 
-/** What the providers of a whole cluster give, for `mockPulumi`. The identity of a machine names its resource. */
+/** The outputs of all of a cluster's providers, for `mockPulumi`. A machine's identity contains its resource name. */
 export function clusterOutputs(resource: runtime.MockResourceArgs): Record<string, unknown> {
     switch (resource.type) {
         case "command:local:Command":

@@ -60,8 +60,8 @@ export function exportedProgram(outputs: object): string {
 }
 
 /**
- * A checkout with a stack `dev`, and beside it a user's project `shop`. The stub of Pulumi prints the file `outputs` for
- * `stack output` and the file `state` for `stack export`. Every call of ssh fails until a test replaces that stub.
+ * A checkout with a stack `dev` and a user's project `shop`. Pulumi's stub prints the file `outputs` for `stack output`
+ * and the file `state` for `stack export`. Every ssh call fails until a test replaces that stub.
  */
 export function checkoutWithCluster(outputs: object): ScriptFolder {
     const folder = scriptFolder();
@@ -75,5 +75,5 @@ export function checkoutWithCluster(outputs: object): ScriptFolder {
     return folder;
 }
 
-/** The start of a command line that runs the CLI in the project `shop`, with the checkout's `tmp` for temporary files. */
+/** A command prefix that runs the CLI in the project `shop`, with the checkout's `tmp` as TMPDIR. */
 export const inShop = 'cd "my shop"; TMPDIR="$FOLDER/tmp" PULUMI_STACK=prod pulumi-kubeadm';

@@ -16,7 +16,7 @@ export function configOf(given: Readonly<Record<string, unknown>>): ClusterConfi
     return parseConfig(platforms, "dev", textsOf(given));
 }
 
-/** What is wrong with a configuration: the lines of the error below its heading. */
+/** The validation problems of a configuration: the error's lines without its heading. */
 export function problemsOf(given: Record<string, unknown>): string[] {
     try {
         configOf(given);

@@ -12,7 +12,7 @@ export const secondFormatRelease = "81a92c3";
 /** The last commit with format 3. */
 export const thirdFormatRelease = "e53b132";
 
-/** A new folder with the program of a commit. Leaves out the tests of the hook's suite in a copy without the history. */
+/** Extracts a commit into a new folder. Skips the hook's suite if this clone lacks the commit. */
 export function programOf(commit: string, hook: Mocha.Context): string {
     if (spawnSync("git", ["cat-file", "-e", commit], { cwd: project }).status !== 0) {
         console.warn(`    skipped, since this copy lacks commit ${commit}`);

@@ -1,12 +1,9 @@
 import type { FakeNode } from "./fakeNode";
 
-/** Members of an etcd, as `etcdctl member list` writes them: "2", or "2 unstarted", "2 learner". */
+/** etcd members by number and optional state: "2", "2 unstarted" or "2 learner". */
 export type Members = readonly string[];
 
-/**
- * Puts an etcdctl on a machine that knows these members and keeps keys. What it is told to change, it changes; each
- * member that is not healthy is named by its number.
- */
+/** Installs a stateful etcdctl stub with these members and keys. `unhealthy` lists members by number. */
 export function externalEtcd(
     node: FakeNode,
     members: Members,
@@ -20,7 +17,7 @@ export function externalEtcd(
     node.stub("etcdctl", etcdctl.replaceAll("ROOT", node.path("/opt/etcd")));
 }
 
-/** What etcdctl was told to change, without its constant flags. */
+/** The mutating etcdctl calls, without their constant flags. */
 export function changesOf(node: FakeNode): string[] {
     return node
         .calls("etcdctl")

@@ -8,13 +8,14 @@ import { writeIn } from "./writeIn";
 
 const repository = join(__dirname, "..", "..");
 
-/** A computer with an empty cache, whose Go and other tools make programs without compiling any. */
+/** A build host with an empty cache, whose stubs for Go and other tools create fake binaries. */
 export interface FakeBuilder {
-    /** Runs a script of the repository, by its path there. */
+    /** Runs a script, given by its path in the repository. */
     run(script: string, ...args: readonly string[]): Run;
     /**
-     * Paths here and below are those in a folder of its own: `cache` is the cache, `site` what stands for the official
-     * sites, `builds` has the modules that Go built, `broken` the one that it fails to build, `goversion` its version.
+     * All paths are relative to the builder's folder: `cache` is the cache, `site` replaces the official download
+     * sites, `builds` lists the modules that Go built, `broken` names the module that fails, and `goversion` holds Go's
+     * version.
      */
     write(path: string, content: string): void;
     read(path: string): string;
@@ -24,7 +25,6 @@ export interface FakeBuilder {
     remove(): void;
 }
 
-/** Makes such a computer. */
 export function fakeBuilder(): FakeBuilder {
     const folder = mkdtempSync(join(tmpdir(), "builder-"));
     const builder: FakeBuilder = {
@@ -62,7 +62,7 @@ export function fakeBuilder(): FakeBuilder {
     return builder;
 }
 
-/** Records each build, makes programs that only know image names, and fails for the module named in the file "broken". */
+/** Records each build, creates binaries that only print image names, and fails for the module in the file "broken". */
 const fakeGo = `#!/usr/bin/env bash
 here=$(dirname "$0")/..
 module=$(basename "$PWD")
@@ -97,7 +97,7 @@ build-*)
 esac
 `;
 
-/** What else a build calls: each makes as little as the build can go on with. */
+/** Minimal stubs for the tools that a build calls. */
 const tools: Readonly<Record<string, string>> = {
     dpkg: "#!/bin/sh\n",
     // Sources have nothing to patch.

@@ -1,14 +1,14 @@
 import type { FakeNode } from "./fakeNode";
 
-/** Where the fake parameter keeps its value on the fake machine. */
+/** The file on the fake machine that holds the SSM parameter's value. */
 export const parameterFile = "/var/parameter";
 
 /** Credentials of the fake instance's role. */
 export const credentials = { id: "ASIAEXAMPLE", key: "secret/key+1", session: "session-token" };
 
 /**
- * Makes a fake machine an instance on AWS: the metadata service answers, and so do the Parameter Store and the group.
- * `others` is what curl does for all else, `group` for a call to auto scaling.
+ * Turns a fake machine into an EC2 instance by stubbing curl for the metadata service and the Parameter Store. `group`
+ * is the bash that handles Auto Scaling requests, and `others` handles all remaining requests.
  */
 export function makeInstance(node: FakeNode, { others = "exit 7", group = "echo '<ok/>'" } = {}): void {
     const { id, key, session } = credentials;

@@ -18,21 +18,20 @@ import { delimiter, dirname, join } from "node:path";
 import { quote, type Script, type Value } from "../../components/machine/script";
 import { fakeNodesFolder } from "./fakeNodesFolder";
 
-/** What a run of a script left. */
+/** The result of running a script. */
 export interface Run {
     readonly status: number | null;
     readonly stdout: string;
     readonly stderr: string;
 }
 
-/** What a stub does: one piece of bash, or one for each part of the command line that it answers; nothing otherwise. */
+/** A stub's bash code, or a map from command line substrings to bash code. Unmatched calls do nothing. */
 export type StubBody = string | Readonly<Record<string, string>>;
 
-/** A folder that scripts take for a machine's file system, with stubs for all commands that would change a machine. */
+/** A folder that acts as a machine's file system, with stubs for all commands that would change a machine. */
 export interface FakeNode {
-    /** Puts a command on the machine. In its body, `$line` is the command line. */
+    /** Installs a stub command. In its body, `$line` is the command line. */
     stub(command: string, body?: StubBody): void;
-    /** Takes a command away. */
     unstub(command: string): void;
     /** Runs a script as a RemoteScript does: on the stdin of `bash -s -- ACTION`. */
     run(
@@ -40,42 +39,42 @@ export interface FakeNode {
         values: Readonly<Record<string, Value>>,
         action?: "create" | "update" | "delete",
     ): Run;
-    /** Command lines of all stubs, in order; with `prefix`, those that begin so. Files that bash makes show as FILE. */
+    /** The stubs' command lines that start with `prefix`, in order. Process substitutions show as FILE. */
     calls(prefix?: string): string[];
-    /** What stubs were given on stdin (`-`) and in files that bash makes. */
+    /** The input that stubs received on stdin (`-`) and through process substitutions. */
     inputs(): string;
-    /** Paths here and below are those of the machine: `/etc/kubernetes`. */
+    /** All paths are as the machine sees them: `/etc/kubernetes`. */
     write(path: string, content?: string, mode?: number): void;
-    /** Puts a file there that can be read and that even root cannot write to, as of a kernel that refuses a value. */
+    /** Creates a readable file that even root cannot write to, to simulate a kernel that rejects a value. */
     unwritable(path: string): void;
-    /** Puts a socket there that nobody answers. */
+    /** Creates a Unix socket that never responds. */
     socket(path: string): void;
     remove(path: string): void;
     read(path: string): string;
     exists(path: string): boolean;
     /** Octal: "600". */
     mode(path: string): string;
-    /** What a symbolic link leads to. */
+    /** The target of a symbolic link. */
     linkOf(path: string): string;
     /** All files on the machine with their content. */
     files(): Readonly<Record<string, string>>;
-    /** Where a path of the machine is on this computer. */
+    /** Maps a path on the machine to the real path. */
     path(path: string): string;
 }
 
 /**
- * Absolute paths of a machine. Every one in a script is moved below the fake machine; a path that goes on from
- * something else (`$folder/etc`, `https://host/run`) is none.
+ * Matches a script's absolute paths, which are moved below the fake machine's root. Does not match the middle of a path
+ * or URL (`$folder/etc`, `https://host/run`).
  */
 const machinePaths = /(?<![\w.$})/])\/(?=(?:etc|run|var|proc|sys|opt|usr\/local|usr\/libexec)\b)/g;
 
-/** What scripts may use of this computer. All else is a stub or missing, so that no test can change the computer. */
+/** The real tools that scripts may use. All others are stubbed or missing, so that no test can change the host. */
 const tools =
     "awk base64 bash cat chmod cmp cp cut date env find grep gzip head install ln ls mawk mkdir mktemp mv od paste rm rmdir sed sha256sum sort stat sync tail tar touch tr wc".split(
         " ",
     );
 
-/** A healthy machine with nothing of Kubernetes on it. */
+/** Stubs for a healthy machine without Kubernetes. */
 const healthy: Readonly<Record<string, StubBody>> = {
     conntrack: "",
     curl: "exit 7",
@@ -100,7 +99,7 @@ const healthy: Readonly<Record<string, StubBody>> = {
     uname: "echo x86_64",
 };
 
-/** In front of a stub's body: notes the command line, and what it was given. */
+/** Prepended to a stub's body: records the command line and the input. */
 const recording = `
 line=\${0##*/}
 for argument in "$@"; do
@@ -114,22 +113,22 @@ printf '%s\\n' "$line" >>"$LOG/calls"
 `;
 
 /**
- * In front of a script: time passes by itself, so that waits reach their limits at once, and it passes in no other way. Once
- * it was unset, bash no longer counts in this variable.
+ * Prepended to a script: a fake clock that only `sleep` advances, so that waits time out immediately. Unsetting SECONDS
+ * stops bash from counting real time in it.
  */
 const quickTime = "unset SECONDS; SECONDS=0; sleep() { ((SECONDS += 450)); }";
 
-/** The command `timeout` without a program of its own, which would take a third of the time of what it runs. */
+/** `timeout` as a shell function, because a separate process would cost a third of the command's run time. */
 const quickTimeout = 'timeout() { while [[ $1 == -* ]]; do shift; done; command "${@:2}"; }';
 
-/** Ends nothing, however slow this computer is. */
+/** A `timeout` that never expires, however slow the host is. */
 const endlessTimeout = `#!/bin/sh
 while [ "\${1#-}" != "$1" ]; do shift; done
 shift
 exec "$@"
 `;
 
-/** Makes a healthy machine with nothing of Kubernetes on it. */
+/** Creates a healthy machine without Kubernetes. */
 export function fakeNode(): FakeNode {
     const folder = mkdtempSync(join(fakeNodesFolder(), "node-"));
     const root = join(folder, "root");
@@ -142,7 +141,7 @@ export function fakeNode(): FakeNode {
 
     const node: FakeNode = {
         stub: (command, body = "") => {
-            // Without env in between, which takes a third of the time of a stub.
+            // Avoids /usr/bin/env, which would cost a third of a stub's run time.
             const shebang = `#!${join(toolsFolder(), "bash")}`;
             write(join(folder, "bin", command), `${shebang}${recording}${stubText(body)}\n`, 0o755);
         },
@@ -153,7 +152,7 @@ export function fakeNode(): FakeNode {
             const sent = join(folder, "script");
             const front = existsSync(join(folder, "bin", "timeout")) ? quickTime : `${quickTime}\n${quickTimeout}`;
             writeFileSync(sent, `${front}\n${script.render(values)}`.replace(machinePaths, `${root}/`));
-            // From a pipe, bash reads each byte by itself.
+            // A file, because bash reads a pipe one byte at a time.
             const stdin = openSync(sent, "r");
             const run = spawnSync("bash", ["-s", "--", action], {
                 encoding: "utf8",

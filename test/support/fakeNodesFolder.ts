@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 let folder = "";
 
-/** Where the fake nodes of this process are. */
+/** The temporary folder for this process's fake nodes. */
 export function fakeNodesFolder(): string {
     if (folder === "") {
         folder = mkdtempSync(join(tmpdir(), "fake-nodes-"));
@@ -21,5 +21,5 @@ function remove(): void {
 
 process.once("exit", remove);
 
-/** Mocha ends processes that run test files side by side before they could clean up, so each file does. */
+/** Mocha kills its parallel workers before their exit handlers run, so clean up after each file. */
 export const mochaHooks = { afterAll: remove };

@@ -3,7 +3,7 @@ import type { ClusterArgs } from "../../components/cluster/clusterArgs";
 import { clusterDataMarker } from "../../components/cluster/restore";
 import { noSnapshot } from "../../components/etcd/snapshotFile";
 
-/** What the first update of a stack knows of those before it. */
+/** The cluster arguments of a stack that has had no earlier update. */
 export const firstUpdate: Omit<ClusterArgs, "config" | "platform" | "data"> = {
     knownNodes: [],
     renewals: {},
@@ -13,7 +13,7 @@ export const firstUpdate: Omit<ClusterArgs, "config" | "platform" | "data"> = {
     snapshot: noSnapshot,
 };
 
-/** The data of a cluster that is not restored. */
+/** The data marker of a cluster that is not restored. */
 export function newData(): random.RandomId {
     return clusterDataMarker("stack-data", false);
 }

@@ -4,7 +4,7 @@ import { type JoiningContext, joiningContext } from "../../components/node/conte
 import type { PkiFile } from "../../components/pki/pki";
 import { configOf } from "./configOf";
 
-/** What the nodes of a cluster have in common that is known by its outputs alone. */
+/** The settings that all nodes share, for a cluster that is known only by its outputs. */
 export interface KnownCluster {
     readonly settings: Record<string, unknown>;
     /** `host:port`. */
@@ -14,7 +14,7 @@ export interface KnownCluster {
     readonly mirror: string;
 }
 
-/** The context of a node that joins such a cluster and holds no key of it. */
+/** The context of a node that joins a known cluster without any CA key. */
 export function contextOf({ settings, endpoint, caCertificate, mirror }: KnownCluster): JoiningContext {
     const platform = {
         endpoint: pulumi.output({ forNodes: endpoint, forOperator: endpoint }),

@@ -15,6 +15,6 @@ export function keyPair(passphrase?: string): KeyPair {
     const isReadable = [utils.parseKey(pair.private, passphrase), utils.parseKey(pair.public)].every(
         (key) => !(key instanceof Error),
     );
-    // ssh2 writes about one key in a hundred wrongly.
+    // About one in a hundred keys that ssh2 generates is malformed.
     return isReadable ? pair : keyPair(passphrase);
 }

@@ -8,7 +8,7 @@ import { configOf } from "./configOf";
 import { firstUpdate, newData } from "./firstUpdate";
 import { type MockPulumi, mockPulumi, type MockPulumiArgs } from "./mockPulumi";
 
-/** The cluster `dev` under mocks: one control plane and one worker in their first update, unless the arguments differ. */
+/** The cluster `dev` under mocks: by default, one control plane and one worker in their first update. */
 export async function mockCluster(
     given: Record<string, unknown>,
     args: Partial<ClusterArgs> = {},

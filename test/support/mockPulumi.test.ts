@@ -52,7 +52,7 @@ describe("mockPulumi", () => {
         });
     });
 
-    it("opens secrets and knows where they were", async () => {
+    it("unwraps secrets and reports which inputs were secret", async () => {
         const engine = await mockPulumi();
 
         new Thing("thing", { connection: { host: "h", key: pulumi.secret("k") }, all: pulumi.secret({ part: 1 }) });
@@ -65,7 +65,7 @@ describe("mockPulumi", () => {
         assert.throws(() => thing.isSecret("connection.port"), /there is no input port/);
     });
 
-    it("gives the outputs that the test says", async () => {
+    it("returns the outputs that the test specifies", async () => {
         await mockPulumi({ outputs: ({ name }) => ({ made: `made ${name}` }) });
 
         assert.equal(await valueOf(new Thing("thing", {}).made), "made thing");
@@ -80,7 +80,7 @@ describe("mockPulumi", () => {
         assert.equal(ran, false);
     });
 
-    it("passes on a failure in the program", async () => {
+    it("propagates a failure in the program", async () => {
         await mockPulumi();
 
         const failing = pulumi.output("value").apply(() => {
@@ -90,7 +90,7 @@ describe("mockPulumi", () => {
         await assert.rejects(valueOf(failing), /no such value/);
     });
 
-    it("passes on a failure in the test's own outputs", async () => {
+    it("propagates a failure in the test's `outputs` callback", async () => {
         const engine = await mockPulumi({
             outputs: () => {
                 throw new Error("no such mock");

@@ -7,11 +7,11 @@ export interface RegisteredResource {
     readonly type: string;
     readonly name: string;
     readonly urn: string;
-    /** URN of the component that it belongs to; empty for none. */
+    /** URN of the parent component; empty for none. */
     readonly parent: string;
-    /** Inputs with secrets opened; scripts for machines as a machine unpacks them. */
+    /** Inputs, with secrets unwrapped and scripts decompressed. */
     readonly inputs: Readonly<Record<string, unknown>>;
-    /** Whether the input at a dotted path, or what it is part of, is a secret: `connection.privateKey`. */
+    /** Whether the input at a dotted path (`connection.privateKey`) is a secret, or is inside one. */
     isSecret(path: string): boolean;
     readonly options: {
         /** URNs. A component in `dependsOn` shows as its children. */
@@ -21,19 +21,19 @@ export interface RegisteredResource {
         readonly additionalSecretOutputs: readonly string[];
         readonly replaceOnChanges: readonly string[];
         readonly ignoreChanges: readonly string[];
-        /** What replaces the resource when it changes; nothing for none. */
+        /** A value whose change replaces the resource; undefined for none. */
         readonly replacementTrigger: unknown;
     };
 }
 
 export interface MockPulumiArgs {
-    /** What a resource gives beside its own inputs; a promise makes the program wait for it. */
+    /** A resource's outputs in addition to its inputs. The program waits for a returned promise. */
     readonly outputs?: (
         resource: pulumi.runtime.MockResourceArgs,
     ) => Record<string, unknown> | Promise<Record<string, unknown>>;
-    /** What a function of a provider or the engine gives. @default nothing */
+    /** The result of a provider or engine function. @default {} */
     readonly results?: (call: pulumi.runtime.MockCallArgs) => Record<string, unknown>;
-    /** Whether the program runs as in `pulumi preview`, where outputs that the mock does not give are unknown. */
+    /** Whether the program runs as in `pulumi preview`, where outputs that are not mocked are unknown. */
     readonly preview?: boolean;
 }
 
@@ -41,13 +41,13 @@ export interface MockPulumiArgs {
 export interface MockPulumi {
     /** What `pulumi.runtime.getMonitor` returns while these mocks are in place. */
     readonly monitor: object;
-    /** Waits until the program is quiet, and gives what it registered, sorted by name. */
+    /** Waits for pending registrations, and returns all resources sorted by name. */
     resources(): Promise<readonly RegisteredResource[]>;
     /** The one resource of this name. */
     resource(name: string): Promise<RegisteredResource>;
 }
 
-/** Puts mocks in the engine's place for all resources that are made from here on. */
+/** Mocks the engine for all resources that are created from now on. */
 export async function mockPulumi(args: MockPulumiArgs = {}): Promise<MockPulumi> {
     const registered: RegisteredResource[] = [];
     const failures: unknown[] = [];
@@ -151,7 +151,7 @@ function describe(request: RegisterRequest, urn: string): RegisteredResource {
     };
 }
 
-/** gzip's first bytes, in base64; what is unknown in a preview has others. */
+/** The gzip magic bytes in base64. An unknown value in a preview does not start with them. */
 const packed = "H4sI";
 
 function withScript(inputs: Record<string, unknown>): Record<string, unknown> {
@@ -195,6 +195,6 @@ function isObject(value: unknown): value is Record<string, unknown> {
 }
 
 function stateOf(resource: pulumi.runtime.MockResourceArgs): Record<string, unknown> {
-    // The SDK's type says any.
+    // The SDK types `inputs` as any.
     return resource.custom === true ? (resource.inputs as Record<string, unknown>) : {};
 }

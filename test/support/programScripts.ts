@@ -30,7 +30,7 @@ export function scriptText(file: string): string {
     return readFileSync(join(project, scriptPath(file)), "utf8");
 }
 
-/** Where a script is in the project. */
+/** A script's path relative to the project. */
 export function scriptPath(file: string): string {
     const path = paths.get(file);
     if (path === undefined) {
@@ -39,7 +39,7 @@ export function scriptPath(file: string): string {
     return path;
 }
 
-/** Files of the program that end so, by their paths in the project. */
+/** The project-relative paths of the program's files with this suffix. */
 function filesOf(ending: string): string[] {
     return sourceFolders.flatMap((folder) =>
         readdirSync(join(project, folder), { recursive: true, encoding: "utf8" })
@@ -48,7 +48,7 @@ function filesOf(ending: string): string[] {
     );
 }
 
-/** The files that each script of the program is made of, as the sources say: itself, then its parts. */
+/** The files of each script, as declared in the TypeScript sources: the main file, then its parts. */
 export function scriptFiles(): readonly string[][] {
     madeOf ??= filesOf(".ts").flatMap((file) => filesIn(readFileSync(join(project, file), "utf8")));
     return madeOf;
@@ -56,7 +56,7 @@ export function scriptFiles(): readonly string[][] {
 
 let madeOf: string[][] | undefined;
 
-/** Those of one source, scripts that have more parts than another one first. */
+/** The files of each script that one source declares. Scripts extended by `.with()` come first. */
 function filesIn(source: string): string[][] {
     const named = [...source.matchAll(/(?:(\w+) = )?new Script\((\s*"[^)]*)\)/g)].map(
         ([, name, list = ""]) => [name, texts(list)] as const,
@@ -72,8 +72,8 @@ function texts(list: string): string[] {
 }
 
 /**
- * A script of the program, with the parts that the program gives it: `programScript("init")`; of a script that the program
- * makes of more parts and of fewer, the first that lacks the part `without`: `programScript("join", "etcdctl")`.
+ * A script with the parts that the program adds to it: `programScript("init")`. If it has several variants, `without`
+ * selects the first that lacks this part: `programScript("join", "etcdctl")`.
  */
 export function programScript(name: string, without?: string): Script {
     const found = scriptFiles().find(
@@ -86,7 +86,7 @@ export function programScript(name: string, without?: string): Script {
     return new Script(scriptPath(file), ...parts);
 }
 
-/** Something for every value that the script says it needs. */
+/** A placeholder for every value that the script requires. */
 export function someValues(script: Script): Record<string, Value> {
     try {
         script.check([]);

@@ -13,22 +13,22 @@ const clusterDocuments = "kind: ClusterConfiguration\n---\nkind: KubeProxyConfig
 
 export type Component = (typeof components)[number];
 
-/** Folders of the machine: the static pods, kubeadm's certificates, and what the program keeps. */
+/** Folders on the machine: static pod manifests, kubeadm's certificates, and the program's state. */
 export const manifests = "/etc/kubernetes/manifests";
 export const certificates = "/etc/kubernetes/pki";
 export const state = "/etc/kubernetes/pulumi-kubeadm";
 /**
- * What kubeadm would write on this machine, and what the cluster holds: `mark`, `kube-proxy` and the `generation` of its pods,
- * `version`, the `preference` of its DNS, the `members` of etcd, and how many control planes are `declared`.
+ * `wanted` holds the files that kubeadm would write. `cluster` holds the cluster's state: `mark`, `kube-proxy` and its
+ * `generation`, `version`, the DNS traffic `preference`, etcd's `members`, and the `declared` control plane count.
  */
 export const wanted = "/opt/wanted";
 export const cluster = "/opt/cluster";
-/** The images that containerd has; and what kubeadm says of those that it cannot pull, if there are any. */
+/** Files with containerd's images, and with kubeadm's error message if a pull should fail. */
 export const images = "/opt/images";
 export const refusal = "/opt/refusal";
-/** What does not answer: a file with parts of the command lines of curl and kubectl. */
+/** A file of substrings. Calls of curl, kubectl and etcdctl that contain one fail as unreachable. */
 export const down = "/opt/down";
-/** What settling does beside the control plane's own files and pods. */
+/** Disables the functions of settle.sh that do not concern the control plane's files and pods. */
 export const allButControlPlane = nothing(
     "install_containerd",
     "install_programs",
@@ -49,15 +49,15 @@ const controlPlaneValues = {
     SNAPSHOT_KEEP: "28",
 };
 
-/** A node that is as described, with as much of kubeadm, the kubelet and the cluster as settle.sh sees of them. */
+/** A node in its desired state, with enough of kubeadm, the kubelet and the cluster simulated for settle.sh. */
 export interface RunningNode extends FakeNode {
-    /** Has kubeadm write this manifest. A component does not become healthy with the flag `broken`. */
+    /** Sets the manifest that kubeadm generates. A component with the flag `broken` never becomes healthy. */
     kubeadmWrites(component: Component, text: string): void;
-    /** Settles it; `before` is bash that comes before the script. */
+    /** Runs settle.sh, with the bash code `before` prepended. */
     settle(values?: Readonly<Record<string, string | number | readonly string[]>>, before?: string): Run;
-    /** What kubeadm was told. */
+    /** The arguments of each kubeadm call. */
     kubeadm(): string[];
-    /** What the kubelet runs: its flag by component. */
+    /** The flag of each running static pod, by component. */
     running(): Readonly<Record<string, string>>;
 }
 
@@ -66,12 +66,12 @@ export function manifest(flag: string, version = "1.37.1"): string {
     return `spec:\n  containers:\n  - command:\n    - --flag=${flag}\n    image: registry.k8s.io/x:v${version}\n`;
 }
 
-/** A certificate for names, and a kubeconfig that holds one; `ends` is a date. */
+/** A fake certificate for these names that expires on the date `ends`. */
 export function certificate(ends: string, ...names: readonly string[]): string {
     return [`ends ${ends}`, ...names.map((name) => `name ${name}`), ""].join("\n");
 }
 
-/** The members of etcd with these last numbers of their addresses, as etcdctl lists them. */
+/** The output of `etcdctl member list` for members whose addresses end in these octets. */
 export function etcdMembers(...numbers: readonly number[]): string {
     return numbers
         .map(String)
@@ -83,7 +83,7 @@ export function kubeconfigWith(text: string): string {
     return `    client-certificate-data: ${Buffer.from(text).toString("base64")}\n`;
 }
 
-/** Steps as a script said them, without the node's name in front. */
+/** The progress lines that a script printed, without the node name prefix. */
 export function phases({ stdout }: Run): string[] {
     return stdout
         .trim()
@@ -91,7 +91,7 @@ export function phases({ stdout }: Run): string[] {
         .map((line) => line.replace(/^[\w-]+: /, ""));
 }
 
-/** `functions` are those of settle.sh that a test is not about. */
+/** `functions` overrides functions of settle.sh that are irrelevant to the test. */
 export function runningNode(role: "control-plane" | "worker", functions: Functions = {}): RunningNode {
     settledFiles ??= filesOfFirstSettling();
     const node = installedNode(role, functions);
@@ -101,7 +101,7 @@ export function runningNode(role: "control-plane" | "worker", functions: Functio
     return node;
 }
 
-/** What the first settling of a machine writes: containerd's and the kubelet's own files. */
+/** Caches the containerd and kubelet files that the first run of settle.sh writes. */
 let settledFiles: (readonly [string, string])[] | undefined;
 
 function filesOfFirstSettling(): (readonly [string, string])[] {
@@ -217,7 +217,7 @@ function valuesOf(node: FakeNode, role: "control-plane" | "worker") {
     return role === "worker" ? common : { ...common, ...controlPlaneValues };
 }
 
-/** The commands of a node: a container runs as long as its manifest is there. */
+/** The node's stubs. A container counts as running while its manifest exists. */
 function commands(node: FakeNode): Record<string, StubBody> {
     const path = (file: string): string => node.path(file);
     const silent = `if [[ -e '${path(down)}' ]] && grep --quiet --fixed-strings --file '${path(down)}' <<<"$line"; then
@@ -276,7 +276,7 @@ function commands(node: FakeNode): Record<string, StubBody> {
     };
 }
 
-/** As openssl says it; it takes a name that is no address for one that any certificate has. */
+/** An openssl stub. As in the real one, -checkip reports a match for anything that is not an IP address. */
 const openssl = `
 [[ $1 != dgst ]] || { sha256sum "\${!#}"; exit; }
 file=/dev/stdin

@@ -21,7 +21,7 @@ export function sealed(content: Buffer): Buffer {
     return Buffer.concat([encrypted, createHmac("sha256", tagKey).update(encrypted).digest()]);
 }
 
-/** Serves the bucket `backups` to the access key `reader`, with one object on each page of a list. Gives its endpoint. */
+/** Serves the bucket `backups` to the access key `reader`, listing one object per page. Returns the endpoint. */
 export async function serveBucket(objects: Readonly<Record<string, Buffer>>): Promise<string> {
     const server = createServer(({ url = "", headers }, response) => {
         const { pathname, searchParams } = new URL(url, "http://127.0.0.1");

@@ -6,26 +6,26 @@ import type { Run } from "./fakeNode";
 import { writeIn } from "./writeIn";
 
 const repository = join(__dirname, "..", "..");
-/** What the scripts of a checkout need of it. */
+/** The files and folders that are copied into the checkout. */
 const parts = ["cli", "scripts", "offline", "package.json", "Pulumi.yaml", "Pulumi.dev.yaml"];
-/** What they only read. Node takes it for this checkout's, so that nothing of it is compiled again. */
+/** Read-only folders. They are symlinked, so Node resolves them to this checkout and nothing is recompiled. */
 const sources = ["base", "components", "config", "node_modules", "policy"];
 
-/** A checkout of its own, whose scripts call stubs. */
+/** A temporary checkout whose scripts call stubs. */
 export interface ScriptFolder {
     readonly path: string;
-    /** Puts a command on PATH, which notes each call before it runs a piece of bash. */
+    /** Puts a stub on PATH that records each call and then runs `body` in bash. */
     stub(command: string, body: string): void;
     write(path: string, content: string): void;
     read(path: string): string;
-    /** Runs a program of bash in the checkout, with variables beside those that every run has. */
+    /** Runs bash code in the checkout, with additional environment variables. */
     bash(program: string, env?: Readonly<Record<string, string>>): Run;
-    /** The calls of stubs that begin so, without that beginning. */
+    /** The stub calls that start with `prefix`, with the prefix removed. */
     calls(prefix: string): string[];
     remove(): void;
 }
 
-/** Makes such a checkout, with the packages of this one. Its CLI is on PATH as `pulumi-kubeadm`. */
+/** Creates a checkout that shares this one's node_modules. Its CLI is on PATH as `pulumi-kubeadm`. */
 export function scriptFolder(): ScriptFolder {
     const path = mkdtempSync(join(tmpdir(), "scripts-"));
     parts.forEach((part) => {
@@ -34,7 +34,7 @@ export function scriptFolder(): ScriptFolder {
     sources.forEach((source) => {
         symlinkSync(join(repository, source), join(path, source));
     });
-    // These packages fit, whatever they are, so that no script installs others in the place of this checkout's.
+    // Makes the lock file match the installed packages, so that no script reinstalls the shared node_modules.
     cpSync(join(repository, "node_modules/.package-lock.json"), join(path, "package-lock.json"));
     const write = (file: string, content: string): void => {
         writeIn(path, file, content);

@@ -4,7 +4,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 
-/** Has a server listen on a free port, which it gives. It keeps no test from ending. */
+/** Starts a server on a free port and returns the port. The server does not keep the process alive. */
 export async function listening(server: Server, address = "127.0.0.1"): Promise<number> {
     await once(server.listen(0, address).unref(), "listening");
     return (server.address() as AddressInfo).port;

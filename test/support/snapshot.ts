@@ -3,19 +3,19 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** A file in the form of a snapshot of etcd, whole unless told otherwise. */
+/** The content of an etcd snapshot, valid by default. */
 export function snapshot({ database = emptyDatabase(), hash = sha256(database) } = {}): Buffer {
     return Buffer.concat([database, hash]);
 }
 
-/** Two pages of a database of bbolt with nothing in it. */
+/** An empty bbolt database of two pages. */
 export function emptyDatabase(): Buffer {
     const database = Buffer.alloc(2 * 4096);
     database.writeUInt32LE(0xed0cdaed, 16);
     return database;
 }
 
-/** Writes a file, and the checksum beside it unless that is empty; gone when the tests have ended. */
+/** Writes a snapshot, and its .sha256 file unless `checksum` is empty. Both are deleted when the process exits. */
 export function snapshotFile(content: Buffer, checksum = sha256(content).toString("hex")): string {
     const file = join(mkdtempSync(join(parentFolder(), "file-")), "etcd.db");
     writeFileSync(file, content);

@@ -1,4 +1,4 @@
-/** From when to when, in milliseconds since 1970. */
+/** A time interval, in milliseconds since the epoch. */
 export interface Span {
     readonly from: number;
     readonly to: number;
@@ -9,7 +9,7 @@ export function lengthOf({ from, to }: Span): number {
     return to - from;
 }
 
-/** Milliseconds of a span that lie in others, none of which meet. */
+/** How many milliseconds of `span` are covered by `others`, which must be disjoint. */
 export function overlap(span: Span, others: readonly Span[]): number {
     return others
         .map((other) => lengthOf({ from: Math.max(span.from, other.from), to: Math.min(span.to, other.to) }))

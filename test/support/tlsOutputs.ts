@@ -1,7 +1,7 @@
 import type { runtime } from "@pulumi/pulumi";
 import { caCertificate } from "./caCertificate";
 
-/** What the tls provider gives, for `mockPulumi`: keys and certificates that name their resource, but for real CAs. */
+/** The tls provider's outputs for `mockPulumi`: placeholders with the resource's name, but a real CA certificate. */
 export function tlsOutputs({ type, name }: runtime.MockResourceArgs): Record<string, unknown> {
     return outputs[type]?.(name) ?? {};
 }

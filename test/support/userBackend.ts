@@ -1,20 +1,20 @@
 import { type ScriptFolder, scriptFolder } from "./scriptFolder";
 
-/** The variables of a user who has a backend, and reaches the vendors' sites. */
+/** The environment of a user with their own backend and internet access. */
 export const theirs = {
     PULUMI_BACKEND_URL: "s3://states",
     PULUMI_CONFIG_PASSPHRASE: "x",
     PULUMI_KUBEADM_SOURCE: "online",
 };
 
-/** The stack's file of a cluster elsewhere, so that nothing is prepared on this computer. */
+/** The stack configuration of a remote cluster, which needs no local preparation. */
 export const config = `config:
   pulumi-kubeadm:platform: aws
   pulumi-kubeadm:awsZones: [eu-central-1a, eu-central-1b]
   pulumi-kubeadm:awsAllowedCidrs: [203.0.113.7/32]
 `;
 
-/** A checkout with all software, whose `pulumi` is this piece of bash. */
+/** A checkout with stubs for the required tools. `pulumi` is the bash body of Pulumi's stub. */
 export function equippedFolder(pulumi: string): ScriptFolder {
     const folder = scriptFolder();
     folder.stub("pulumi", pulumi);

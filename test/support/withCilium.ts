@@ -1,4 +1,4 @@
-/** Settings of a cluster with Cilium, which takes machines with internet access. */
+/** Settings of a cluster with Cilium, which requires machines with internet access. */
 export const withCilium = {
     cni: "cilium",
     platform: "aws",
@@ -6,7 +6,7 @@ export const withCilium = {
     awsAllowedCidrs: ["203.0.113.7/32"],
 };
 
-/** The setting for a version of its chart. */
+/** The setting that pins a version of Cilium's chart. */
 export function chartOf(version: string): { ciliumChart: string } {
     return { ciliumChart: `${version}@sha256:${"a".repeat(64)}` };
 }

@@ -1,6 +1,6 @@
 import type { Script } from "../../components/machine/script";
 
-/** Bodies of functions of a script by their names. */
+/** Bash function bodies by function name. */
 export type Functions = Readonly<Record<string, string>>;
 
 /** Functions that do nothing. */
@@ -8,7 +8,7 @@ export function nothing(...names: readonly string[]): Functions {
     return Object.fromEntries(names.map((name) => [name, ":"]));
 }
 
-/** A script with other bodies for some of its functions, for tests that are not about them. */
+/** Overrides functions of a script that are irrelevant to a test. */
 export function withFunctions(functions: Functions, script: Pick<Script, "render">): Pick<Script, "render"> {
     const names = Object.keys(functions);
     const text = names.map((name) => `${name}() { ${functions[name] ?? ""}; }\n`).join("");

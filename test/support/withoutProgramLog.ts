@@ -1,4 +1,4 @@
-// Without an engine the SDK prints the program's log, whose warnings would pass for troubles of the tests.
+// Without an engine, the SDK prints the program's log, whose warnings would look like test problems.
 for (const level of ["log", "warn"] as const) {
     const print = console[level].bind(console);
     console[level] = (...words: unknown[]) => {

@@ -3,7 +3,7 @@ import { disableResourceStackTraces } from "../../base/stackTraces";
 
 type Keep = (promise: Promise<unknown>, context?: string) => Promise<unknown>;
 
-// The SDK keeps a stack trace of each of its promises and resources. With source maps, that is most of what a test costs.
+// The SDK captures a stack trace for each promise and resource. With source maps, that dominates a test's run time.
 const debuggable = createRequire(__filename)("@pulumi/pulumi/runtime/debuggable") as { debuggablePromise: Keep };
 const { debuggablePromise } = debuggable;
 debuggable.debuggablePromise = (promise, context) => {

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** Writes a file that can be run, with the folders that it is in. */
+/** Writes an executable file, and creates its parent folders. */
 export function writeIn(folder: string, path: string, content: string): void {
     const file = join(folder, path);
     mkdirSync(dirname(file), { recursive: true });

@@ -10,12 +10,12 @@ import { standInLog } from "./standInPlugins";
 
 const project = join(__dirname, "../../..");
 
-/** A folder with the backend and the plugins of stacks on platform aws, where stand-ins make nothing and note everything. */
+/** A temporary backend for stacks on platform aws, with stand-in plugins that only log their operations. */
 export class AwsStacks {
     private readonly folder = mkdtempSync(join(tmpdir(), "aws-stacks-"));
     private readonly environment: Readonly<Record<string, string>>;
 
-    /** `plugins` are those that a stand-in stands for. */
+    /** `plugins` are replaced by stand-ins. */
     constructor(plugins: readonly string[]) {
         this.environment = engineEnvironment(this.folder, plugins);
         this.publish("ami-1");
@@ -43,17 +43,17 @@ export class AwsStacks {
         return stack;
     }
 
-    /** What a stack's state is as a file. */
+    /** The content of a stack's state file. */
     stateOf(name: string): string {
         return readFileSync(join(this.folder, `state/.pulumi/stacks/pulumi-kubeadm/${name}.json`), "utf8");
     }
 
-    /** Puts the newest image of every publisher there. */
+    /** Sets the AMI that every lookup of the newest image returns. */
     publish(image: string): void {
         writeFileSync(join(this.folder, "image"), image);
     }
 
-    /** What an update makes, changes and ends: lines such as "make Instance machines-worker-1". */
+    /** Runs an update and returns the stand-ins' log: lines such as "make Instance machines-worker-1". */
     async up(stack: Stack): Promise<string[]> {
         writeFileSync(join(this.folder, "log"), "");
         await stack.up();
@@ -61,7 +61,7 @@ export class AwsStacks {
         return standInLog(this.folder).filter((line) => !/^change .*-state-record$/.test(line));
     }
 
-    /** The same of an update whose engine is killed at one of these lines. */
+    /** Like `up`, but kills the engine when this line is logged. */
     async upAndKill(stack: Stack, line: string): Promise<string[]> {
         writeFileSync(join(this.folder, "log"), "");
         writeFileSync(join(this.folder, "kill"), line);
@@ -84,8 +84,8 @@ export class AwsStacks {
 }
 
 /**
- * Programs run in this process, and each engine listens at another port. When an earlier one had the same, gRPC still takes it for
- * closed, and the program ends before it has begun.
+ * Programs run in this process, and each engine listens on its own port. If an earlier engine used the same port, gRPC
+ * still considers it closed, and the program fails at startup. Retries only in that case.
  */
 function onlyIfUnreached<T>(error: unknown, again: () => Promise<T>): Promise<T> {
     if (error instanceof Error && error.message.includes("No connection established. Last error: null")) {

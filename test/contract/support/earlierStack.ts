@@ -2,7 +2,7 @@ import { rmSync } from "node:fs";
 import { programOf } from "../../support/earlierRelease";
 import { StandInStack } from "./standInStack";
 
-/** Creates a stack with the program of a commit, then runs `test` with this program. `earlier` is that commit's folder. */
+/** Creates a stack with a commit's program, then runs `test` with the current one. `earlier` is the commit's folder. */
 export function withStackOf(
     commit: string,
     hook: Mocha.Context,

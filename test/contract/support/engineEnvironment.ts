@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { makeStandIns } from "./standInPlugins";
 
-/** Makes a folder the home and the backend of engines, with stand-ins for these plugins. Gives their variables. */
+/** Sets up a folder as Pulumi's home and backend, with stand-ins for these plugins. Returns the environment. */
 export function engineEnvironment(folder: string, plugins: readonly string[]): Record<string, string> {
     ["bin", "home", "state"].forEach((each) => {
         mkdirSync(join(folder, each));
@@ -15,7 +15,7 @@ export function engineEnvironment(folder: string, plugins: readonly string[]): R
         PULUMI_HOME: join(folder, "home"),
         PULUMI_BACKEND_URL: `file://${join(folder, "state")}?metadata=skip`,
         PULUMI_CONFIG_PASSPHRASE: "test",
-        // The state is written at the end alone, which makes a difference only to an engine that is killed.
+        // Writes the state only at the end, which matters only if the engine is killed.
         PULUMI_SKIP_CHECKPOINTS: "true",
         GOGC: "400",
         AWS_STAND_IN: folder,

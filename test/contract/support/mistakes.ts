@@ -6,14 +6,14 @@ import { type Config, StandInStack } from "./standInStack";
 /** Something that an operator does by mistake. It must be refused before any step of the cluster runs. */
 export interface Mistake {
     readonly title: string;
-    /** What happened before. */
+    /** Sets up the situation before the mistake. */
     readonly given?: (owner: Owner) => void;
     /** Changes of the configuration; undefined removes a key. */
     readonly edit?: Config;
     /** @default up, without a preview */
     readonly command?: readonly string[];
     readonly refusal: RegExp;
-    /** Shows that the documented way out works. */
+    /** Checks that the documented remedy works. */
     readonly wayOut?: (owner: Owner) => void;
 }
 
@@ -63,7 +63,7 @@ export interface Setup {
     readonly second: Config;
 }
 
-/** Declares a test for each mistake. Returns a function that gives further tests their owner. */
+/** Declares a test for each mistake. Returns a function that creates a fresh Owner for further tests. */
 export function playMistakes({ program, first, second }: Setup, mistakes: readonly Mistake[]): () => Owner {
     let stack: StandInStack | undefined;
     let newOwner: () => Owner;

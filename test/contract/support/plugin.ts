@@ -27,7 +27,7 @@ export interface Difference {
     readonly replaces: boolean;
 }
 
-/** The `command` plugin that is on PATH, official or not, spoken to as the engine does. */
+/** A client that calls the `command` plugin on PATH (official or stand-in) as the engine does. */
 export class Plugin {
     private constructor(
         private readonly engine: Engine,
@@ -71,7 +71,6 @@ export class Plugin {
         return this.engine.log;
     }
 
-    /** What the plugin says of itself. */
     async schema(): Promise<unknown> {
         const request = new messages.GetSchemaRequest();
         const response = await unary<messages.GetSchemaResponse>((done) => this.client.getSchema(request, done));
@@ -148,7 +147,7 @@ export class Plugin {
         return fromStruct(response.getReturn());
     }
 
-    /** Asks the plugin to give up what it is doing. */
+    /** Asks the plugin to cancel its running operations. */
     async cancel(): Promise<void> {
         await unary((done) => this.client.cancel(new Empty(), done));
     }
@@ -177,7 +176,7 @@ async function firstLine(child: ChildProcess): Promise<string> {
     });
 }
 
-/** One call; an error carries the plugin's own words. */
+/** Makes a unary gRPC call. Rejects with the plugin's own error message. */
 function unary<T>(call: (done: (error: ServiceError | null, response: T) => void) => unknown): Promise<T> {
     return new Promise((resolve, reject) => {
         call((error, response) => {

@@ -11,7 +11,6 @@ const assetSignature = "c44067f5952c0a294b673a41bacd8c17";
 /** A value that is not known before the update. */
 export const unknown = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
 
-/** A secret value. */
 export function secret(value: JavaScriptValue): JavaScriptValue {
     return { [signatureKey]: secretSignature, value };
 }
@@ -21,7 +20,6 @@ export function textAsset(text: string): JavaScriptValue {
     return { [signatureKey]: assetSignature, text, hash: createHash("sha256").update(text).digest("hex") };
 }
 
-/** The properties but one. */
 export function without(name: string, properties: Properties): Properties {
     return Object.fromEntries(Object.entries(properties).filter(([key]) => key !== name));
 }
@@ -37,7 +35,7 @@ function isSecret(value: JavaScriptValue | undefined): boolean {
     return isObject(value) && value[signatureKey] === secretSignature;
 }
 
-/** The value with all secrets in it opened. */
+/** Unwraps all secrets in a value. */
 export function open(value: JavaScriptValue | undefined): JavaScriptValue | undefined {
     if (Array.isArray(value)) {
         return value.map((item: JavaScriptValue) => open(item) ?? null);

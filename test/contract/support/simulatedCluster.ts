@@ -4,8 +4,8 @@ import { delimiter, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 
 /**
- * Runs the script that a local command would send over SSH, here and against the files of a folder; see kubectl.sh. If the
- * folder has a file `ssh`, its text is the output of every question instead.
+ * Takes the script that a local command would send over SSH, and runs it locally against the files of a folder; see
+ * kubectl.sh. If the folder has a file `ssh`, every query returns that file's content instead.
  */
 export function runOnSimulatedCluster(folder: string, stdin: unknown, action?: string): string {
     const fixed = join(folder, "ssh");

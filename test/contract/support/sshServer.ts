@@ -16,11 +16,11 @@ import type { Properties } from "./properties";
 import { serveFiles } from "./sftp";
 
 export interface SshServerArgs {
-    /** Public key that may log in, beside the password. */
+    /** Public key that may log in. The password is accepted too. */
     readonly authorizedKey?: string;
     /** Names of the environment variables that a client may set, as sshd's AcceptEnv. */
     readonly acceptEnv?: readonly string[];
-    /** @default any free one */
+    /** @default a free port */
     readonly port?: number;
 }
 
@@ -64,7 +64,7 @@ export class SshServer {
     }
 
     get port(): number {
-        // An address of a TCP server that listens.
+        // A listening TCP server always returns an AddressInfo.
         return (this.server.address() as AddressInfo).port;
     }
 
@@ -100,11 +100,10 @@ export class SshServer {
 
     private serve(client: Connection): void {
         this.clients.add(client);
-        // Otherwise each answer waits for the client's delayed acknowledgement of the one before. The method is
-        // missing in ssh2's types.
+        // Otherwise each response waits for the client's delayed ACK. The method is missing from ssh2's types.
         (client as Connection & { setNoDelay(isOn: boolean): void }).setNoDelay(true);
         client.on("close", () => this.clients.delete(client));
-        // A client that refuses the host key goes away in the middle of the handshake.
+        // A client that refuses the host key disconnects during the handshake.
         client.on("error", () => this.clients.delete(client));
         client.on("authentication", (context) => {
             if (this.isWelcome(context)) {
@@ -157,7 +156,7 @@ export class SshServer {
     }
 }
 
-/** Whether the client has the private half of the key, or only asks if the key would do. */
+/** Whether the client signed with the authorized key, or only asks whether that key is acceptable. */
 function isProven(context: PublicKeyAuthContext, authorizedKey: string): boolean {
     const key = utils.parseKey(authorizedKey);
     if (key instanceof Error) {
@@ -173,7 +172,7 @@ function isProven(context: PublicKeyAuthContext, authorizedKey: string): boolean
 function run(command: string, environment: Record<string, string>, channel: ServerChannel): void {
     const child = spawn("/bin/sh", ["-c", command], { env: { PATH: process.env["PATH"], ...environment } });
     channel.pipe(child.stdin);
-    // A command may end without having read all of its input.
+    // A command may exit without reading all of its input.
     child.stdin.on("error", () => undefined);
     child.stdout.pipe(channel, { end: false });
     child.stderr.pipe(channel.stderr, { end: false });

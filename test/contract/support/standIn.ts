@@ -5,12 +5,12 @@ import * as pulumi from "@pulumi/pulumi";
 import { anyVpc, awsResults } from "../../support/awsOutputs";
 import { runOnSimulatedCluster } from "./simulatedCluster";
 
-/** Where the stand-in finds the newest image and when to kill the engine, and notes what it makes and ends. */
+/** Holds the stand-in's log and its control files, such as `image` and `kill`. */
 const folder = process.env.AWS_STAND_IN ?? "";
 const cluster = join(folder, "cluster");
 const engine = process.ppid;
 
-/** Inputs of which another value makes another resource, by type; as AWS has it. */
+/** Inputs that force a replacement in the real providers, by resource type. */
 const forcesNew: Readonly<Record<string, readonly string[]>> = {
     "aws:ec2/eipAssociation:EipAssociation": ["allocationId", "instanceId"],
     "aws:ec2/instance:Instance": ["ami", "primaryNetworkInterface", "subnetId", "userData"],
@@ -21,7 +21,10 @@ const forcesNew: Readonly<Record<string, readonly string[]>> = {
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** Takes every resource for made, so that the engine can be asked what it would do. Knows of AWS what `attach` says, and nothing of SSH. */
+/**
+ * A provider that only pretends to create resources, so that tests can see what the engine does. It enforces one rule
+ * of AWS (see `attach`), and never uses SSH.
+ */
 class StandIn implements pulumi.provider.Provider {
     private made = 0;
 
@@ -91,8 +94,8 @@ function recordState(urn: string, { stdin }: Values, action: string): void {
 }
 
 /**
- * What an Elastic IP is attached to by its own inputs. The provider asks for the instance that it is given, together with the
- * interface that it last saw; AWS refuses one that went with another instance.
+ * Simulates attaching an Elastic IP through its `instance` input. The provider sends the new instance together with the
+ * last known network interface, and AWS refuses an interface that was deleted with the old instance.
  */
 function attach(urn: string, { instance: before, networkInterface: seen }: Values, { instance }: Values): Values {
     if (typeOf(urn) !== "aws:ec2/eip:Eip" || typeof instance !== "string" || instance === before) {
@@ -105,9 +108,9 @@ function attach(urn: string, { instance: before, networkInterface: seen }: Value
     return { networkInterface };
 }
 
-/** The line at which the engine is killed. */
+/** File with the log line at which to kill the engine. */
 const killer = join(folder, "kill");
-/** The line of a step that fails. */
+/** File with the log line of the step that should fail. */
 const failing = join(folder, "fail");
 
 function typeOf(urn: string): string {
@@ -115,8 +118,8 @@ function typeOf(urn: string): string {
 }
 
 /**
- * Where the folder has an `account`, each resource of AWS is a file in it, until it ends. The answer to the line in the file
- * `hold` waits for as long as that file is called `held`.
+ * If the folder `account` exists, keeps a file in it for each live AWS resource. The operation whose log line is in the
+ * file `hold` renames that file to `held`, and blocks until it is removed.
  */
 async function keepAccount(urn: string, id: string, inputs?: Values): Promise<void> {
     const [account, hold, held] = [join(folder, "account"), join(folder, "hold"), join(folder, "held")];
@@ -159,7 +162,7 @@ function note(what: string, urn: string): string {
 
 const [plugin = "", ...rest] = process.argv.slice(2);
 const version = readFileSync(join("node_modules/@pulumi", plugin, "package.json"), "utf8");
-// An engine that is killed leaves its plugins, and nobody who reads their words: Node would tell of that for ever.
+// A killed engine orphans its plugins and closes their stderr; Node would report the write error in an endless loop.
 process.stderr.on("error", () => process.exit());
 setInterval(() => process.ppid === engine || process.exit(), 1000).unref();
 pulumi.provider.main(new StandIn(/"version": "(.*)"/.exec(version)?.[1] ?? ""), rest).catch((error: unknown) => {

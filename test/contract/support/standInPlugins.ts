@@ -4,7 +4,7 @@ import { buildSync } from "esbuild";
 
 const project = join(__dirname, "../../..");
 
-/** Puts executables that stand for these plugins into the folder's `bin`, in one compiled piece: each preview starts them anew. */
+/** Writes stand-ins for these plugins to the folder's `bin`. They are bundled, because each preview restarts them. */
 export function makeStandIns(folder: string, plugins: readonly string[]): void {
     const standIn = join(folder, "standIn.js");
     buildSync({
@@ -21,7 +21,7 @@ export function makeStandIns(folder: string, plugins: readonly string[]): void {
     }
 }
 
-/** What the stand-ins of a folder made, changed and ended: lines such as "make Instance machines-worker-1". */
+/** The operations that the stand-ins logged: lines such as "make Instance machines-worker-1". */
 export function standInLog(folder: string): string[] {
     return readFileSync(join(folder, "log"), "utf8")
         .split("\n")

@@ -14,11 +14,11 @@ const project = join(__dirname, "../../..");
 /** Keys without the project's name. */
 export type Config = Readonly<Record<string, unknown>>;
 
-/** A stack of the program under the real engine, whose machines a stand-in takes for made. */
+/** A stack of the program under the real engine, with a stand-in plugin that only pretends to create machines. */
 export class StandInStack {
     /** The folder of the program that runs. */
     program = project;
-    /** What the last update that failed has printed. */
+    /** The stdout of the last `upAndFail`. */
     said = "";
     private readonly folder = mkdtempSync(join(tmpdir(), "stand-in-stack-"));
     private readonly file = join(this.folder, "Pulumi.dev.yaml");
@@ -31,7 +31,7 @@ export class StandInStack {
         this.salt = readFileSync(this.file, "utf8");
     }
 
-    /** Makes what this configuration says. Gives the file with the engine's events. */
+    /** Runs `pulumi up` with this configuration. Returns the path of the engine's event log. */
     up(config: Config): string {
         const events = join(this.folder, "events");
         rmSync(events, { force: true });
@@ -43,7 +43,7 @@ export class StandInStack {
         return events;
     }
 
-    /** The log of an update in which the step of this line fails. */
+    /** Runs an update in which the step with this log line fails. Returns the log. */
     upAndFail(config: Config, line: string, ...flags: readonly string[]): string[] {
         this.failAt(line);
         const { status, stdout } = this.withConfig(config, "up", "--yes", "--skip-preview", ...flags);
@@ -54,7 +54,7 @@ export class StandInStack {
         return this.log();
     }
 
-    /** What the last update made, changed and ended. */
+    /** The operations that the stand-in logged in the last update. */
     log(): string[] {
         return standInLog(this.folder);
     }
@@ -70,7 +70,7 @@ export class StandInStack {
         return this.withConfig(config, "preview", "--diff", ...flags).stdout;
     }
 
-    /** Has the step of this line fail once. */
+    /** Makes the step with this log line fail once. */
     failAt(line: string): void {
         writeFileSync(join(this.folder, "fail"), line);
     }
@@ -105,7 +105,7 @@ export class StandInStack {
         assert.equal(status, 0, stderr);
     }
 
-    /** A value as the stack's file has it when it is secret. */
+    /** Encrypts a value as a secret for the stack's configuration file. */
     encrypt(text: string): unknown {
         this.run(this.folder, "config", "set", "--stack", "dev", "--secret", "--", "test:value", text);
         return (parse(readFileSync(this.file, "utf8")) as { config: Config }).config["test:value"];
@@ -137,10 +137,10 @@ export class StandInStack {
             ...this.environment,
             ...(args.includes("--save-plan") ? reviewEnvironment : {}),
             PULUMI_PARALLEL: "64",
-            // For flags that only debugging has, such as --event-log.
+            // Enables debug-only flags, such as --event-log.
             PULUMI_DEBUG_COMMANDS: "true",
         };
-        // Node's own end is a socket, which cannot be opened by its name.
+        // Node gives the child a socket as stdout, which cannot be opened as /dev/stdout. A pipe can.
         const piped = ["-o", "pipefail", "-c", 'pulumi "$@" | cat', "bash", ...args];
         return spawnSync("bash", piped, { cwd, env, encoding: "utf8", maxBuffer: 1 << 28 });
     }

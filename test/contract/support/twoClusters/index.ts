@@ -2,7 +2,7 @@ import { local } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { KubeadmCluster } from "../../../../components/kubeadmCluster/kubeadmCluster";
 
-/* Two clusters whose addresses are unknown until their servers exist. Only one is hardened, unless `hardenBoth` is set. */
+/* Two clusters whose addresses are unknown until their servers exist. Without `hardenBoth`, only one is hardened. */
 const config = new pulumi.Config();
 const entries = config.requireObject<Record<string, { address: string; hostKey: string }>>("hosts");
 
