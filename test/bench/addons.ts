@@ -10,5 +10,5 @@ export const manifests = [
     metricsServerManifest({ verifiesKubelets: false, hasOneNode: false }),
 ].join("\n---\n");
 
-/** The patch that makes its DaemonSet of CoreDNS. */
+/** The patch that turns CoreDNS's pod template into the node-dns DaemonSet. */
 export const nodeDns = nodeDnsPatch();

@@ -105,7 +105,7 @@ async function flagsAndMachines(rounds: number, workers: number, only: string | 
     return changes;
 }
 
-/** Makes a cluster in each round, and upgrades it. */
+/** Creates and upgrades a cluster in each round. */
 async function upgrades(rounds: number, workers: number, from: string): Promise<Change[]> {
     const changes: Change[] = [];
     for (let round = 1; round <= rounds; round++) {

@@ -9,18 +9,18 @@ import type { Change } from "./summary";
 
 const lowPriority = join(__dirname, "..", "e2e", "support", "low-priority.sh");
 
-/** Gives the API servers a flag with another value in each round. A name that has left `replace` counts again. */
+/** Changes an API server flag in each round. Clears `replace`, so that the same node can be replaced again. */
 export function changeFlag(copy: Copy, round: number): Promise<Change> {
     const apiServerExtraArgs = { "max-requests-inflight": String(500 + round) };
     return underTraffic(copy, "one flag of the API server", { apiServerExtraArgs, replace: undefined });
 }
 
-/** Gives the first control plane another machine. */
+/** Replaces the first control plane. */
 export function replaceFirst(copy: Copy): Promise<Change> {
     return underTraffic(copy, "the first control plane replaced", { replace: ["control-plane-1"] });
 }
 
-/** Brings a cluster to the default version. */
+/** Upgrades the cluster to the default version. */
 export function upgrade(copy: Copy, from: string): Promise<Change> {
     return underTraffic(copy, `upgraded from ${from}`, { kubernetesVersion: software.kubernetes });
 }

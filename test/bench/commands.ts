@@ -19,7 +19,7 @@ export class Copy {
     /** Changes the stack's configuration. */
     configure(changes: Readonly<Record<string, unknown>>): void {
         const file = join(this.folder, `Pulumi.${this.stack}.yaml`);
-        // The form of every such file.
+        // Every stack file has this shape.
         const content = parse(readFileSync(file, "utf8")) as { config: Record<string, unknown> };
         for (const [key, value] of Object.entries(changes)) {
             content.config[`pulumi-kubeadm:${key}`] = value;
@@ -27,7 +27,7 @@ export class Copy {
         writeFileSync(file, stringify(content));
     }
 
-    /** Runs commands one after another; the seconds from the first one's start to the last one's end. */
+    /** Runs the commands in sequence and returns the total time in seconds. */
     async timed(what: string, ...commands: readonly Command[]): Promise<number> {
         const started = performance.now();
         for (const command of commands) {

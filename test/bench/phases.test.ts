@@ -12,7 +12,7 @@ const ends = (timestamp: number, node: string): TimedEvent => ({
 });
 
 describe("secondsOfPhases", () => {
-    it("counts a phase until the next one of its step, or the step's end, and adds those of all machines", () => {
+    it("times a phase until its step's next phase or end, and sums over all machines", () => {
         const events = [
             says(0, "a", "<{%reset%}>a: ending\n<{%reset%}>"),
             says(1, "b", "b: starting\n"),

@@ -6,7 +6,7 @@ export interface TimedEvent {
     readonly resOutputsEvent?: { readonly metadata: { readonly urn: string } };
 }
 
-/** Seconds of each phase that scripts have told of, over all machines, the longest first. Phases may overlap. */
+/** Seconds per phase that the scripts logged, summed over all machines, longest first. Phases may overlap. */
 export function secondsOfPhases(events: readonly TimedEvent[]): [string, number][] {
     const running = new Map<string, { readonly phase: string; readonly since: number }>();
     const sums = new Map<string, number>();

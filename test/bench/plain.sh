@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# What `npm run bench` measures Pulumi against: the same cluster on the same machines by docker and kubeadm alone.
+# The baseline of `npm run bench`: the same cluster on the same machines, created with only docker and kubeadm.
 # Usage: plain.sh create|delete
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/cache.sh
@@ -38,7 +38,7 @@ delete() {
   docker network ls --quiet --filter "label=$cluster" | xargs --no-run-if-empty docker network rm >/dev/null
 }
 
-# step NAME COMMAND...: runs the command and says how long it took.
+# step NAME COMMAND...: runs the command and prints how long it took.
 step() {
   local started=${EPOCHREALTIME/./}
   "${@:2}"
@@ -57,7 +57,7 @@ each() {
   done
 }
 
-# on NODE COMMAND...: runs a command on a machine, with this script's input.
+# on NODE COMMAND...: runs a command on a machine, passing stdin through.
 on() {
   docker exec --interactive "$cluster-$1" "${@:2}"
 }

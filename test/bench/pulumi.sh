@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs Pulumi on the benchmark's copy of the project, $BENCH_FOLDER. The program of another commit, $BENCH_COMMIT, is run by the
+# Runs Pulumi on the benchmark's copy of the project, $BENCH_FOLDER. For another commit, $BENCH_COMMIT, it calls the
 # prepared Pulumi directly: that commit's own commands would build their own toolchain and machines.
 set -o errexit -o nounset -o pipefail
 

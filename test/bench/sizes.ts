@@ -7,7 +7,7 @@ import { readSizesFlags } from "./sizesFlags";
 import { type Report, SizesTable } from "./sizesTable";
 import { median } from "./summary";
 
-/** Above this size, the compared commit is only timed without changes. State format 2 would be written for hours. */
+/** Above this size, the baseline is only timed without changes: writing state format 2 would take hours. */
 const largestFullComparison = 30;
 
 const [scratch = "", ...args] = process.argv.slice(2);

@@ -1,13 +1,13 @@
 import { show } from "./commands";
 
-/** A change of a running cluster, and what became of ten reads and ten writes a second meanwhile. */
+/** A change to a running cluster, measured under ten API reads and ten writes per second. */
 export interface Change {
     readonly what: string;
     readonly seconds: number;
     readonly calls: number;
     readonly failed: number;
     readonly longestGapSeconds: number;
-    /** Where its seconds went. */
+    /** Seconds per phase. */
     readonly phases: readonly (readonly [string, number])[];
 }
 

@@ -18,7 +18,7 @@ main() {
   done
 }
 
-# on CONTAINER FUNCTION [ARGUMENT]: tries there until the function succeeds.
+# on CONTAINER FUNCTION [ARGUMENT]: retries the function in the container until it succeeds.
 on() {
   docker exec --interactive "$1" timeout "$limit_seconds" bash -s <<SCRIPT || give_up "$1" "$2"
 $(declare -f "$2")

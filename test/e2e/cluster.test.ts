@@ -1,4 +1,4 @@
-/* The promises of the README, in an order in which one cluster serves most of them. */
+/* Tests the README's claims, ordered so that most scenarios share one cluster. */
 import "./scenarios/killedEngine";
 import "./scenarios/secondStart";
 import "./scenarios/services";

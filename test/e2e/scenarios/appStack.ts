@@ -5,11 +5,11 @@ import { run } from "../support/command";
 import { project } from "../support/cluster";
 import { cluster } from "../support/shared";
 
-// The part of the example that takes no provider of its own; `npm run test:day2 -- app` deploys all of it.
+// The part of the example that needs no provider; `npm run test:day2 -- app` deploys the whole example.
 const app = join(project, ".state", "e2e-app-reads");
 const stack = "e2e";
 
-describe("what an app's stack reads of a cluster", () => {
+describe("an app's stack", () => {
     before(async () => {
         await cluster.isStarted();
         mkdirSync(app, { recursive: true });
@@ -22,7 +22,7 @@ describe("what an app's stack reads of a cluster", () => {
         rmSync(app, { recursive: true });
     });
 
-    it("is in the outputs of the cluster's stack", async () => {
+    it("reads the outputs of the cluster's stack", async () => {
         await pulumi("stack", "init", stack);
         await pulumi("config", "set", "cluster", `organization/pulumi-kubeadm/${cluster.stack}`);
 
@@ -39,7 +39,7 @@ describe("what an app's stack reads of a cluster", () => {
     });
 });
 
-/** Pulumi itself, as the example's README says. */
+/** Runs Pulumi directly, as the example's README describes. */
 function pulumi(...args: string[]): Promise<string> {
     return run("pulumi", args, { environment: cluster.backendEnvironment(), folder: app });
 }

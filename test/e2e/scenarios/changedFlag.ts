@@ -14,7 +14,7 @@ describe("a changed flag of the API server", () => {
         cluster.configure({ apiServerExtraArgs: { "max-requests-inflight": "900" } });
     });
 
-    it("shows in the preview as that line, once, without a secret", async () => {
+    it("appears once in the preview's diff, which shows no secret", async () => {
         const output = await cluster.pulumi("preview", "--diff").succeeds();
 
         assert.equal(output.match(/^ *\+ +value: "900"$/gm)?.length, 1, output);
@@ -26,7 +26,7 @@ describe("a changed flag of the API server", () => {
         assert.deepEqual(found(output, needlesOf(await cluster.state())), []);
     });
 
-    it("goes to one control plane after another while the API answers", async () => {
+    it("is rolled out to one control plane at a time while the API stays available", async () => {
         const traffic = await Traffic.start(cluster.api);
         const change = cluster.start(...verbose);
         await change.succeeds();
@@ -50,7 +50,7 @@ describe("a changed flag of the API server", () => {
         }
     });
 
-    it("is done: another up changes nothing", async () => {
+    it("leaves nothing to change for the next up", async () => {
         const again = cluster.pulumi("up");
         await again.succeeds();
 

@@ -1,4 +1,4 @@
-/* Runs on a computer of support/internet: machines that get all software from the vendors' sites themselves. */
+/* Runs inside the simulated computer of support/internet. The machines download all software from vendor sites. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { newCluster } from "../support/clusters";
@@ -20,7 +20,7 @@ describe("machines with internet access", () => {
         }
     });
 
-    it("become a cluster without a folder of software, with images from a registry that has a login", async () => {
+    it("become a cluster without a file mirror, with images from a registry that requires a login", async () => {
         const cluster = newCluster("e2e-downloads", {
             platform: "hosts",
             controlPlaneNodes: 1,
@@ -43,7 +43,7 @@ describe("machines with internet access", () => {
     });
 });
 
-/** The vendors' names lead to the computer that the machine runs on, whose CAs it trusts; Kubernetes' images are in harbor alone. */
+/** A script that resolves vendor sites to the host and trusts its CAs. Kubernetes images are only in Harbor. */
 function internetBy(address: string): string {
     const lines = readFileSync("/etc/hosts", "utf8").split("\n");
     const sites = lines.flatMap((line) => /^10\.0\.2\.100 (?!registry\.k8s\.io)(\S+)$/.exec(line)?.[1] ?? []);

@@ -4,7 +4,7 @@ import { pause, waitFor } from "../support/command";
 import { killTree } from "../support/processes";
 import { cluster, nodes } from "../support/shared";
 
-/** From creation's first step to its last: the step that is under way, and for how long. */
+/** The kill points, in creation order: the running step, and how long it has run. */
 const moments = [
     { step: "machines-network", milliseconds: 100 },
     { step: "machines-control-plane-1", milliseconds: 300 },
@@ -18,9 +18,9 @@ const moments = [
     { step: "control-plane-2-membership", milliseconds: 100 },
 ];
 
-describe("a creation whose engine is killed ten times", () => {
+describe("a cluster creation whose engine is killed ten times", () => {
     for (const [index, { step, milliseconds }] of moments.entries()) {
-        it(`is killed ${milliseconds} ms into ${step}, for the ${index + 1}. time`, async () => {
+        it(`is killed ${milliseconds} ms into ${step} (kill ${index + 1})`, async () => {
             const creation = cluster.start(...verbose);
 
             await Promise.race([beginning(creation, step), creation.succeeds()]);
@@ -32,13 +32,13 @@ describe("a creation whose engine is killed ten times", () => {
         });
     }
 
-    it("converges when it is left alone", async () => {
+    it("converges when it is not interrupted", async () => {
         await cluster.isStarted();
 
         assert.deepEqual(await cluster.readyNodes(), nodes);
     });
 
-    it("has exactly three members of etcd", async () => {
+    it("has exactly three etcd members", async () => {
         assert.deepEqual(await cluster.etcdMembers(), [
             "control-plane-1 started",
             "control-plane-2 started",
@@ -52,7 +52,7 @@ describe("a creation whose engine is killed ten times", () => {
     });
 });
 
-/** Names of the bootstrap tokens in the group that may join; the one that kubeadm init makes for a minute is in none. */
+/** Names of the bootstrap tokens in the group that may join. The one-minute token of kubeadm init is not in it. */
 async function admittingTokens(): Promise<string[]> {
     const selector = ["--namespace", "kube-system", "--field-selector", "type=bootstrap.kubernetes.io/token"];
     const template = 'jsonpath={range .items[*]}{.metadata.name} {.data.auth-extra-groups}{"\\n"}{end}';
@@ -66,9 +66,9 @@ async function admittingTokens(): Promise<string[]> {
     );
 }
 
-/** What the engine remembers of steps that it began and did not see end. */
+/** The pending operations in the state. */
 async function interruptedSteps(): Promise<string[]> {
-    // The form of `pulumi stack export`.
+    // The output format of `pulumi stack export`.
     const { deployment } = (await cluster.state()) as {
         deployment: { pending_operations?: { type: string; resource: { urn: string } }[] };
     };

@@ -4,14 +4,14 @@ import { answeredWithin, Traffic } from "../support/traffic";
 
 const longestGapSeconds = 5;
 const deadMilliseconds = 10_000;
-/** A slow computer that all machines share takes as long to start an API server. */
+/** Starting an API server can take this long on a slow computer that all machines share. */
 const backWithinSeconds = 300;
 
 describe("a control plane that dies", () => {
     before(() => cluster.isStarted());
 
     for (const machine of ["control-plane-1", "control-plane-2", "control-plane-3"]) {
-        it(`is not missed, and rejoins by itself: ${machine}`, async () => {
+        it(`leaves the API available, and rejoins by itself: ${machine}`, async () => {
             const traffic = await Traffic.start(cluster.api);
             await pause(1000);
             await run("docker", ["kill", cluster.container(machine)]);
@@ -27,7 +27,7 @@ describe("a control plane that dies", () => {
     }
 });
 
-/** Waits until the machine's own API server, and with it its member of etcd, is ready. */
+/** Waits until the machine's own API server, and therefore its etcd member, is ready. */
 async function serves(machine: string): Promise<void> {
     const template = 'jsonpath={.status.addresses[?(@.type=="InternalIP")].address}';
     const address = await cluster.kubectl(["get", "node", machine, "--output", template]);
@@ -36,7 +36,7 @@ async function serves(machine: string): Promise<void> {
     );
 }
 
-/** Waits until the machine's kubelet has renewed its lease since a time. */
+/** Waits until the machine's kubelet has renewed its lease after `since`. */
 async function reports(machine: string, since: number): Promise<void> {
     const lease = ["get", "lease", machine, "--namespace", "kube-node-lease", "--output", "jsonpath={.spec.renewTime}"];
     await waitFor(`the kubelet of ${machine}`, backWithinSeconds, async () =>

@@ -6,7 +6,7 @@ import { cluster, nodes } from "../support/shared";
 describe("metrics of the cluster", () => {
     before(() => cluster.isStarted());
 
-    it("are of all nodes, whose certificates are verified", async () => {
+    it("cover all nodes, with kubelet certificates verified", async () => {
         const seen = await waitFor("metrics of all nodes", metricsSeconds, async () => {
             const lines = (await cluster.kubectl(["top", "nodes", "--no-headers"])).trim().split("\n");
             const known = lines.filter((line) => /^\S+ +\d+m /.test(line)).map((line) => line.split(" ")[0]);
@@ -26,5 +26,5 @@ describe("metrics of the cluster", () => {
         assert.doesNotMatch(pods, /insecure/);
     });
 
-    it("have a HorizontalPodAutoscaler scale a busy Deployment up", () => autoscalerWorks(cluster));
+    it("let a HorizontalPodAutoscaler scale up a busy Deployment", () => autoscalerWorks(cluster));
 });

@@ -4,7 +4,7 @@ import { cluster } from "../support/shared";
 describe("NetworkPolicies", () => {
     before(() => cluster.isStarted());
 
-    it("hold between pods on one node and on two", async () => {
+    it("are enforced between pods on the same node and across nodes", async () => {
         await policiesHold(cluster, "worker-1", "worker-2");
     });
 });

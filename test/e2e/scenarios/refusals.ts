@@ -9,13 +9,13 @@ const computer = "172.31.240.1";
 const hostKey = "/etc/ssh/ssh_host_ed25519_key";
 
 /**
- * The steps besides those of the machine: the cluster is told how many nodes a pool is meant to have, and its DNS is looked at
- * when all are done.
+ * The cluster-wide steps that accompany a machine's own: one records each pool's desired size, and one checks DNS
+ * at the end.
  */
 const recordedSize = replacing("e2e-declare");
 const isLookAtDns = (step: string): boolean => step.endsWith(" e2e-dns");
 
-describe("what is not what it should be", () => {
+describe("an update that meets a wrong host key and a wrong CA", () => {
     let impostor: Impostor;
     let output: string;
     let worked: string[];
@@ -44,22 +44,22 @@ describe("what is not what it should be", () => {
         await putHostKeyBack();
     });
 
-    it("a machine with another host key is refused, and nothing is run on it", async () => {
+    it("refuses the machine with the wrong host key, and runs nothing on it", async () => {
         assert.match(output, /worker-1-prepare[^]*Host key verification failed/);
         assert.equal(await logins(), loginsBefore);
     });
 
-    it("a load balancer with another CA is refused by the joining node, with the cause in its words", () => {
+    it("fails the join through a load balancer with the wrong CA, and reports the cause", () => {
         assert.match(output, /FAILED {2}worker-3, while: kubeadm join/);
         assert.match(output, /cause: +the endpoint shows a certificate of another CA/);
     });
 
-    it("no other machine was touched", () => {
+    it("touches no other machine", () => {
         const others = worked.filter((step) => !/worker-3| worker-(1-prepare|rollout)$/.test(step));
         assert.deepEqual(others.filter((step) => !isLookAtDns(step)).sort(), recordedSize.sort());
     });
 
-    it("goes on to the end once all is as it should be", async () => {
+    it("completes once both faults are fixed", async () => {
         await putHostKeyBack();
         await cluster.onMachine("worker-3", "iptables --table nat --flush OUTPUT");
 
@@ -68,7 +68,7 @@ describe("what is not what it should be", () => {
         assert.deepEqual(await cluster.readyNodes(), [...nodes, "worker-3"]);
     });
 
-    it("takes the new worker out again without touching another machine", async () => {
+    it("removes the new worker again without touching another machine", async () => {
         cluster.configure({ workerNodes: 2 });
         const change = cluster.start();
         await change.succeeds();
@@ -93,7 +93,7 @@ async function putHostKeyBack(): Promise<void> {
     await cluster.onMachine("worker-1", script);
 }
 
-/** A self-signed certificate for the endpoint, of a CA that is not the cluster's. */
+/** A self-signed certificate for the endpoint, unrelated to the cluster's CA. */
 async function identity(): Promise<{ cert: string; key: string }> {
     const flags = `-x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=kubernetes -addext subjectAltName=IP:${endpoint}`;
     const text = await cluster.onMachine(
@@ -113,7 +113,7 @@ async function tokenOfNewcomer(): Promise<Token> {
     return { id: id ?? "", secret: secret ?? "" };
 }
 
-/** Leads a machine to the impostor as soon as there is such a machine. */
+/** Redirects a machine's API traffic to the impostor as soon as the machine exists. */
 async function divert(machine: string, port: number): Promise<void> {
     const rule = `--destination ${endpoint} --protocol tcp --dport 6443 --jump DNAT --to-destination ${computer}:${port}`;
     await waitFor(`the machine ${machine}`, 120, async () => {

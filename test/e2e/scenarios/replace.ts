@@ -4,10 +4,10 @@ import { controlPlanesAre, machineOf } from "../support/nodes";
 import { policiesHold } from "../support/policies";
 import { cluster } from "../support/shared";
 
-describe("another machine for a node", () => {
+describe("the `replace` setting", () => {
     before(() => cluster.isStarted());
 
-    it("comes for the first control plane when its name is put into replace", async () => {
+    it("replaces the first control plane when it is listed", async () => {
         const before = await machineOf(cluster, "control-plane-1");
 
         await change(cluster, { replace: ["control-plane-1"] }, { machines: ["control-plane-1"] });
@@ -17,7 +17,7 @@ describe("another machine for a node", () => {
         await policiesHold(cluster, "control-plane-1", "worker-1");
     });
 
-    it("is not made again when the name is taken off", async () => {
+    it("changes nothing when the name is removed", async () => {
         cluster.configure({ replace: [] });
 
         await isSettled(cluster);

@@ -8,14 +8,14 @@ import { cluster, commandLines, nodes } from "../support/shared";
 /** Where secrets of the state belong on a machine, besides its own host key. */
 const belongsOnControlPlane = [
     /^\/etc\/kubernetes\/pki\/(ca|front-proxy-ca|sa|etcd\/ca)\.key$/,
-    // Bootstrap tokens are objects of the API, so etcd has them, and so have its snapshots.
+    // Bootstrap tokens are API objects, so they are in etcd and its snapshots.
     /^\/var\/lib\/(etcd\/member\/(snap|wal)|pulumi-kubeadm\/etcd-snapshots)\//,
 ];
 const belongsOnNode = /^\/etc\/kubernetes\/pki\/kubelet\.key$/;
 const belongsOnWorker = /^\/var\/lib\/pulumi-kubeadm\/steps\/join$/;
 const hostKey = /^\/etc\/ssh\/ssh_host_ed25519_key$/;
 
-describe("every secret of the state", () => {
+describe("every secret in the state", () => {
     let needles: string[];
 
     before(async () => {
@@ -26,7 +26,7 @@ describe("every secret of the state", () => {
         assert.ok(needles.length > 40, `only ${needles.length} secrets were found in the state`);
     });
 
-    it("is not in what the engine writes", () => {
+    it("is absent from the engine's output", () => {
         assert.deepEqual(found(cluster.outputs.join("\n"), needles), []);
     });
 
@@ -36,7 +36,7 @@ describe("every secret of the state", () => {
         assert.deepEqual(found([...commandLines.seen].join("\n"), needles), []);
     });
 
-    it("is not in a journal of a machine", async () => {
+    it("is absent from the machines' journals", async () => {
         for (const machine of await cluster.machines()) {
             const journal = await cluster.onMachine(machine, "journalctl --no-pager --output cat");
             assert.ok(journal.length > 1000, `the journal of ${machine} is empty`);
@@ -44,7 +44,7 @@ describe("every secret of the state", () => {
         }
     });
 
-    it("is on a machine only where it belongs, for root alone", async () => {
+    it("is only in the expected files on a machine, with mode 0600", async () => {
         for (const machine of await cluster.machines()) {
             const belongs = [
                 hostKey,
@@ -60,7 +60,7 @@ describe("every secret of the state", () => {
         }
     });
 
-    it("is not in the plain text of the state, and the stack's own files are for its user alone", () => {
+    it("is absent from the state's plain text, and the stack's credential files have mode 0600", () => {
         for (const file of filesBelow(join(cluster.folder, "backend"))) {
             assert.deepEqual(found(readFileSync(file, "utf8"), needles), [], file);
         }
@@ -89,7 +89,7 @@ async function derivedSecrets(state: unknown): Promise<string[]> {
 
 /** "mode path" of each file of a machine that holds one of the texts. */
 function filesWith(machine: string, texts: readonly string[]): Promise<string> {
-    // Nested file systems are those of the pods, whose images and tokens are not of the state.
+    // Skip nested file systems: they belong to pods, whose images and tokens do not come from the state.
     const script = `
 cat >/dev/shm/texts <<'TEXTS'
 ${texts.join("\n")}

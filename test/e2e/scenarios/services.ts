@@ -1,8 +1,8 @@
 import { cluster, nodes } from "../support/shared";
 
 /**
- * Answers with its node's name, and is ready once it has had the answers of all nodes through the Service. The name is
- * looked up apart, since nc of a static busybox cannot.
+ * Serves its node's name, and becomes ready once all nodes have responded through the Service. The Service name is
+ * resolved separately, because nc in a static busybox cannot resolve names.
  */
 const script = `
 while true; do echo "$NODE" | nc -l -p 8080; done &
@@ -21,7 +21,7 @@ describe("a pod on every node", () => {
     before(() => cluster.isStarted());
     after(() => cluster.kubectl(["delete", "daemonset,service", "answers", "--ignore-not-found"]));
 
-    it("reaches by name a Service with endpoints on all nodes", async () => {
+    it("reaches a Service by name, and its endpoints on all nodes", async () => {
         await cluster.kubectl(["apply", "--filename", "-"], list(await cluster.imageWithShell()));
 
         await cluster

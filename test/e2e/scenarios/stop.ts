@@ -71,7 +71,7 @@ async function inspect(template: string, containers: readonly string[]): Promise
     return words(await run("docker", ["inspect", "--format", template, ...containers]));
 }
 
-/** Where pulumi and kubectl write unless they are told where. */
+/** Paths that pulumi, kubectl and ssh write to by default. */
 function stray(): string[] {
     return [".pulumi", ".kube", ".ssh/known_hosts"].map((name) => join(homedir(), name));
 }

@@ -17,7 +17,7 @@ const site = new AdoptionSite("e2e-adopt-kubeadm", 233, [...machines, "worker-3"
 const { cluster } = site;
 const nodeNames = Object.values(plainNames);
 
-describe("a cluster of plain kubeadm", function () {
+describe("a plain kubeadm cluster", function () {
     this.bail(true).timeout(1_800_000);
 
     after(() => site.stop());
@@ -69,7 +69,7 @@ describe("a cluster of plain kubeadm", function () {
             assert.deepEqual(await files(), before);
         });
 
-        it("4: is observed without a restart, and has a status and backups", async () => {
+        it("4: is observed without a restart, and supports status and backup", async () => {
             await cluster.start().succeeds();
 
             const taken = controlPlanes.map((name) => cluster.onMachine(name, `ls ${snapshots} || true`));

@@ -93,7 +93,7 @@ describe("the example app", () => {
         await assert.rejects(listPods(shop), /Forbidden/);
     });
 
-    it("leaves the commands working without the administrator's outputs", async () => {
+    it("keeps `status` working without the administrator's outputs", async () => {
         const outputs = await cluster.cli(["pulumi", "stack", "output", "--json", "--show-secrets"]).succeeds();
         const { code, output } = await cluster.status();
 

@@ -62,13 +62,13 @@ describe("Cilium", () => {
 
     it("carries traffic between pods, to Services and to DNS, and enforces NetworkPolicies", assertTraffic);
 
-    it("names a value that it does not take", async () => {
+    it("reports an invalid Helm value", async () => {
         cluster.configure({ ciliumValues: { ...ciliumValues, MTU: "large" } });
 
         await assert.rejects(cluster.start().succeeds(), /MTU.*got string, want integer/);
     });
 
-    it("restarts all agents for a value, also after Helm was killed", async () => {
+    it("restarts all agents when a value changes, even after Helm was killed", async () => {
         const before = await agents();
         cluster.configure({ ciliumValues: { ...ciliumValues, MTU: 1400 } });
         await Promise.all([assert.rejects(cluster.start().succeeds()), killHelm()]);
@@ -83,7 +83,7 @@ describe("Cilium", () => {
         );
     });
 
-    it("forgets a value that is taken out", async () => {
+    it("resets a value that is removed", async () => {
         cluster.configure({ ciliumValues });
 
         await cluster.start().succeeds();
@@ -121,7 +121,7 @@ async function importImages(number: number): Promise<void> {
     await machines.on(number, `for each in ${archives}; do ctr --namespace k8s.io images import "$each"; done`);
 }
 
-/** A webhook that does not answer holds Helm in the middle of its work. */
+/** Kills Helm mid-upgrade, while an unresponsive webhook stalls it. */
 async function killHelm(): Promise<void> {
     const webhook = {
         name: "held.example.com",
@@ -144,7 +144,7 @@ async function killHelm(): Promise<void> {
     await cluster.kubectl(["delete", kind, "held"]);
 }
 
-/** On the control plane, which has a kubeconfig before the first update has ended. */
+/** Runs on the control plane, which has a kubeconfig before the first update finishes. */
 function kubectl(line: string): Promise<string> {
     return machines.on(11, `kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system ${line}`);
 }

@@ -27,13 +27,13 @@ const cluster = newCluster("e2e-closed", {
         "registry.k8s.io": [`https://${site.registry}/v2/k8s`],
         "ghcr.io": [`https://${site.registry}`],
     },
-    // By default the web server would be an exception too.
+    // By default the web server would bypass the proxy too.
     noProxy: [site.address],
 });
 const nodes = [...controlPlanes, "worker-1", "worker-2"];
 const hosts: Record<string, ExistingMachine> = {};
 
-describe("a closed network", () => {
+describe("a cluster in a closed network", () => {
     const environment = process.env;
 
     before(async () => {
@@ -59,7 +59,7 @@ describe("a closed network", () => {
         await cluster.stop().finally(() => machines.stop());
     });
 
-    it("has mirrors that are filled with what the review names, for each version", async () => {
+    it("has its mirrors filled with the artifacts that the review lists, for each version", async () => {
         for (const [kubernetesVersion, count] of [
             [from, 18],
             [to, 10],
@@ -74,14 +74,14 @@ describe("a closed network", () => {
         }
     });
 
-    it("gets a cluster", async () => {
+    it("is created from the mirrors", async () => {
         cluster.configure({ kubernetesVersion: from });
 
         assert.doesNotMatch(await cluster.start().succeeds(), /is missing in|was not checked/);
         assert.deepEqual(await cluster.readyNodes(), nodes);
     });
 
-    it("grows without a step on the other nodes", async () => {
+    it("adds a worker without running a step on the other nodes", async () => {
         await addMachine("worker-3");
         cluster.configure({ hosts, workerNodes: 3 });
         const update = cluster.start();
@@ -117,11 +117,11 @@ describe("a closed network", () => {
         await isSettled(cluster);
     });
 
-    it("has asked the proxy for nothing else", () => {
+    it("has reached no other host through the proxy", () => {
         assert.deepEqual([...site.asked], [`GET ${outside.files}`, `CONNECT ${outside.registry}:443`]);
     });
 
-    it("has the logins in no output, state, pod or log, and in files of root alone", async () => {
+    it("keeps credentials out of output, state, pods and logs, and only in files that root alone can read", async () => {
         const texts = [
             ...cluster.outputs,
             await cli("pulumi", "stack", "export"),
@@ -141,7 +141,7 @@ describe("a closed network", () => {
     });
 });
 
-/** A machine without the files and images that local ones bring. */
+/** Adds a machine without the files and images that local machines have preloaded. */
 async function addMachine(name: string): Promise<void> {
     const number = 11 + Object.keys(hosts).length;
     hosts[name] = await machines.make(number);

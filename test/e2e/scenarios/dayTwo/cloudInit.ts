@@ -22,12 +22,12 @@ const cluster = newCluster("e2e-cloud-init", {
     ...containerSettings,
 });
 const instance = { id: "i-0aaaaaaaaaaaaaaa1", address: `${prefix}.22`, allowed: "GetParameter" } as const;
-/** A pod that comes before it is tried again and again, which leaves flannel no time to start. */
+/** A pod created before flannel runs is retried constantly, which starves flannel's startup. */
 const untilFlannelRuns = `timeout ${slowSeconds} sh -c 'until [ -e /run/flannel/subnet.env ]; do sleep 10; done'`;
 
 describe("user data of platform aws, run by cloud-init on virtual machines", function () {
     this.timeout(3 * slowSeconds * 1000);
-    // Each test needs what the one before has left.
+    // Each test depends on the previous one.
     this.bail(true);
     const aws = new FakeAws(pool.parameter, pool.group);
     const made = new Map<string, VirtualMachine>();
@@ -51,11 +51,11 @@ describe("user data of platform aws, run by cloud-init on virtual machines", fun
         await Promise.all([aws.stop(), machines.stop()]);
     });
 
-    it("makes nodes of an instance of a pool, and of one that is reached over a bastion", async () => {
+    it("joins a pool instance and an instance behind a bastion", async () => {
         await Promise.all([joinByItself(), joinOverBastion()]);
 
         await onBoth(async (machine, node) => {
-            // Its exit code tells of warnings too.
+            // The exit code is non-zero for warnings too.
             await machine.run("cloud-init status --wait --long");
             await machine.run(untilFlannelRuns);
             await runProbe(cluster, node);
@@ -64,12 +64,12 @@ describe("user data of platform aws, run by cloud-init on virtual machines", fun
         assert.deepEqual(aws.refusals, []);
     });
 
-    it("keeps the routes of pods in an unattended upgrade of systemd", () =>
+    it("keeps pod routes during an unattended upgrade of systemd", () =>
         onBoth(async (machine, node) => {
             const networkd = "systemctl show --property MainPID systemd-networkd";
             const [process, routes] = [await machine.run(networkd), await machine.run("ip route")];
 
-            // The installed version is made an old one. qemu brings the initrd.
+            // Mark the installed version as outdated. qemu supplies the initrd.
             await machine.run(`version=$(dpkg-query --show --showformat '\${Version}' systemd)
                 sed --in-place "s/$version/$version~old/g" /var/lib/dpkg/status
                 echo update_initramfs=no >/etc/initramfs-tools/update-initramfs.conf
@@ -81,7 +81,7 @@ describe("user data of platform aws, run by cloud-init on virtual machines", fun
             await runProbe(cluster, node);
         }));
 
-    it("lets a pod take 40 s to end at a poweroff, and is a node again after the next boot", () =>
+    it("gives a pod 40 s to terminate at poweroff, and runs pods again after the next boot", () =>
         onBoth(async (machine, node) => {
             await runProbe(cluster, node, "busybox sleep 40; echo whole >/host/ended");
 
@@ -114,7 +114,7 @@ describe("user data of platform aws, run by cloud-init on virtual machines", fun
         cluster.configure({ hosts: { ...hosts, "fixed-1": host }, workerPools: { fixed: { count: 1, kubelet } } });
         const { code, output } = await cluster.start().finished;
         if (code !== 0) {
-            // Five minutes are plenty for a real machine.
+            // The five-minute timeout is sized for real machines, not emulated ones.
             assert.match(output, /waited 300 s for fixed-1 to be Ready/);
             await machine.run(untilFlannelRuns);
             await cluster.start().succeeds();

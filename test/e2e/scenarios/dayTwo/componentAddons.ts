@@ -51,7 +51,7 @@ describe("the addons of a hardened dual-stack component without workers", () => 
         assert.match(addresses, /^172\.31\.229\.12 fd6b:229::12 10\.244\.\S+ fd00:10:244:\S+$/);
     });
 
-    it("are checked by status and named by the review", async () => {
+    it("are checked by `status` and listed in the review", async () => {
         await project.cli("kubectl", "delete", "ingressclass", "traefik").succeeds();
         await project.configure("settings", { ...settings, manifests: [] });
 

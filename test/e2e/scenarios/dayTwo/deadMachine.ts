@@ -21,11 +21,11 @@ interface Loss {
     readonly gapSeconds: number;
 }
 
-/** What one kill cost. */
+/** The impact of one kill. */
 interface Kill extends Record<"api" | Use, Loss> {
-    /** When no Service led to the node any more, or after the death of another machine the address of the API answered. */
+    /** Time until no Service routed to the node or, if the machine is not a node, until the API address responded. */
     readonly knownSeconds: number;
-    /** When the last call that failed in the cluster began. */
+    /** Time until the start of the last failed in-cluster call. */
     readonly missedSeconds: number;
 }
 
@@ -41,7 +41,7 @@ describe("a machine that dies", () => {
     describe("with stacked etcd", () => {
         after(() => stacked.stop());
 
-        it("is not taken for one whose API server stands still for 4 s", async () => {
+        it("is not confused with an API server that stalls for 4 s", async () => {
             await stacked.isStarted();
             const downs = () =>
                 stacked.onMachine("load-balancer", "journalctl --unit haproxy | grep --count 'is DOWN'");
@@ -73,7 +73,7 @@ describe("a machine that dies", () => {
             after(() => rows.push(`${kind} | ${rowOf(all)}`));
 
             for (let kill = 0; kill < killCount; kill++) {
-                it(`is missed by nobody once Kubernetes knows, ${kill + 1} of ${killCount}`, async () => {
+                it(`causes no failed calls once its death is detected, ${kill + 1} of ${killCount}`, async () => {
                     const cost = await costOfKill(cluster, await choose(kill));
                     all.push(cost);
                     console.log(`      ${rowOf([cost])}`);
@@ -91,13 +91,13 @@ describe("a machine that dies", () => {
 async function costOfKill(cluster: LocalCluster, machine: string): Promise<Kill> {
     const nodes = await cluster.readyNodes();
     const workload = await Workload.start(cluster, nodes);
-    // With a connection for each call, the handshakes of those that wait fill two cores for seconds when the API is back.
+    // Without keep-alive, the handshakes of queued calls saturate two cores for seconds when the API returns.
     const [traffic, ledger] = await Promise.all([Traffic.start(cluster.api.keptAlive()), Ledger.start(cluster.api)]);
     await pause(2000);
     await run("docker", ["kill", cluster.container(machine)]);
     const killed = now();
     const known = await (nodes.includes(machine) ? workload.leaves(machine) : addressIsTaken(cluster).then(now));
-    // Longer than all limits; a client of etcd takes longest to give a member up.
+    // Longer than all timeouts; etcd clients take longest to drop a dead member.
     await pause(machine.startsWith("etcd") ? 45_000 : 8000);
     const { reads, writes } = await traffic.stop();
     console.log(`      ${machine}: ${answeredWithin(Infinity, { reads, writes })}`);
@@ -120,7 +120,7 @@ async function costOfKill(cluster: LocalCluster, machine: string): Promise<Kill>
     };
 }
 
-/** Waits for its CoreDNS too: until then its node asks all others, the next dead one among them. */
+/** Also waits for the node's CoreDNS: until then the node queries all others, including the next one to be killed. */
 async function startAgain(cluster: LocalCluster, machine: string): Promise<void> {
     await run("docker", ["start", cluster.container(machine)]);
     await cluster.kubectl(["rollout", "status", "--namespace=kube-system", "daemonset/node-dns", "--timeout=300s"]);
@@ -130,7 +130,7 @@ async function startAgain(cluster: LocalCluster, machine: string): Promise<void>
     });
 }
 
-/** Failed of all calls, and the worst of each time. */
+/** A table row: failed and total calls, and the maximum of each duration. */
 function rowOf(all: readonly Kill[]): string {
     const worst = (seconds: (kill: Kill) => number): string => `${Math.max(0, ...all.map(seconds)).toFixed(1)} s`;
     const cells = columns.map((column) => {

@@ -27,7 +27,7 @@ describe("a dual-stack cluster", () => {
         assert.equal(await cluster.onMachine("worker-1", "sysctl --values net.ipv6.conf.all.forwarding"), "1\n");
     });
 
-    it("carries them after a control plane and a worker are replaced", async () => {
+    it("carries both families after a control plane and a worker are replaced", async () => {
         cluster.configure({ replace: ["control-plane-1", "worker-1"] });
         await cluster.start().succeeds();
 
@@ -36,7 +36,7 @@ describe("a dual-stack cluster", () => {
         await isHealthyWith(cluster, controlPlanes);
     });
 
-    it("cannot lose IPv6", async () => {
+    it("refuses to turn off IPv6", async () => {
         cluster.configure({ podSubnet: undefined, serviceSubnet: undefined });
 
         assert.match(await cluster.pulumi("preview").fails(), /dual stack cannot be turned off later/);

@@ -20,7 +20,7 @@ const cases: readonly Joining[] = [
     },
 ];
 
-describe("an update that goes on when the token of a node has ended", () => {
+describe("an update that resumes after a node's bootstrap token has expired", () => {
     beforeEach(() => cluster.reset({ workerNodes: 3 }));
 
     for (const { node, change, step } of cases) {
@@ -29,7 +29,7 @@ describe("an update that goes on when the token of a node has ended", () => {
 
             await underTraffic(cluster.api, 5, async () => {
                 cluster.configure(change);
-                // Nothing joins with the token while its machine stands still.
+                // Pause the machine, so that it cannot join with the token.
                 await killed(cluster, [step, 0], () => run("docker", ["pause", container]));
                 await endToken(node);
                 await run("docker", ["unpause", container]);
@@ -43,13 +43,13 @@ describe("an update that goes on when the token of a node has ended", () => {
     }
 });
 
-/** What Kubernetes does an hour after the node was admitted. */
+/** Deletes the token, as Kubernetes does an hour after the node was admitted. */
 async function endToken(node: string): Promise<void> {
     const [token = ""] = await tokensOf(node);
     await cluster.kubectl(["--namespace", "kube-system", "delete", "secret", token]);
 }
 
-/** The Secrets of bootstrap tokens that a node was given. */
+/** The names of a node's bootstrap token Secrets. */
 async function tokensOf(node: string): Promise<string[]> {
     const tokens = ["get", "secrets", "--field-selector", "type=bootstrap.kubernetes.io/token", "--output", "json"];
     const { items } = JSON.parse(await cluster.kubectl(["--namespace", "kube-system", ...tokens])) as {

@@ -8,14 +8,14 @@ import { cluster } from "../../support/etcdCluster";
 describe("external etcd", () => {
     before(() => cluster.reset());
 
-    it("has three members with a vote, and a cluster that needs no second update", async () => {
+    it("has three voting members, and needs no second update", async () => {
         await isSettled(cluster);
 
         await allMembersVote(cluster);
         assert.deepEqual(await cluster.readyNodes(), ["control-plane-1"]);
     });
 
-    it("keeps its data and keys from all but its own user, and nobody without a certificate gets in", async () => {
+    it("restricts its data and keys to the etcd user, and rejects clients without a certificate", async () => {
         const kept = "stat --format '%n %U %a' /var/lib/etcd /etc/etcd/pki/server.key /etc/etcd/pki/peer.key";
         const user = `ps -o user= -p "$(pidof etcd)"`;
         const stranger = "curl --insecure --silent --output /dev/null https://127.0.0.1:2379/health || echo refused";
@@ -29,7 +29,7 @@ describe("external etcd", () => {
         ]);
     });
 
-    it("gives API servers a certificate of a client, and no key of its CA", async () => {
+    it("gives API servers a client certificate, but not the CA key", async () => {
         const files = "find /etc/kubernetes/pki -name '*etcd*' -type f -o -path '*/etcd/*' -type f | sort";
 
         assert.deepEqual(lines(await cluster.onMachine("control-plane-1", files)), [
@@ -39,7 +39,7 @@ describe("external etcd", () => {
         ]);
     });
 
-    it("gets another machine for a member whose machine is dead", async () => {
+    it("replaces a member whose machine is dead", async () => {
         const before = await machines(cluster);
         await run("docker", ["kill", cluster.container("etcd-2")]);
 
@@ -49,7 +49,7 @@ describe("external etcd", () => {
         assert.deepEqual(changed(before, await machines(cluster)), ["etcd-2"]);
     });
 
-    it("gets another machine for all three members by one edit, one after another", async () => {
+    it("replaces all three members in one update, one at a time", async () => {
         cluster.configure({ replace: [] });
         await cluster.start().succeeds();
         const before = await machines(cluster);
@@ -60,7 +60,7 @@ describe("external etcd", () => {
         assert.deepEqual(changed(before, await machines(cluster)), members);
     });
 
-    it("takes another setting, one member after another, and takes a snapshot before", async () => {
+    it("applies a changed flag to one member at a time, after taking a snapshot", async () => {
         await change(cluster, { etcdExtraArgs: { "quota-backend-bytes": "4294967296" } }, { machines: members });
 
         for (const member of members) {
@@ -71,7 +71,7 @@ describe("external etcd", () => {
         await allMembersVote(cluster);
     });
 
-    it("goes on as before with a setting that it does not take", async () => {
+    it("rolls back an invalid flag", async () => {
         const output = await underTraffic(cluster.api, 5, async () => {
             cluster.configure({ etcdExtraArgs: { "log-level": "many" } });
             return cluster.start().fails();
@@ -80,16 +80,16 @@ describe("external etcd", () => {
         assert.match(output, /FAILED {2}etcd-1, while: restarting etcd/);
         assert.match(output, /the change was rolled back/);
         await allMembersVote(cluster);
-        // All of them were prepared for the setting that did not come.
+        // All members were prepared for the invalid flag, so reverting it touches them all.
         await change(cluster, { etcdExtraArgs: { "quota-backend-bytes": "4294967296" } }, { machines: members });
     });
 
-    it("is back with one update when all certificates have ended, so that no API server answers", async () => {
+    it("recovers in one update when expired certificates have taken the API down", async () => {
         await Promise.all(members.map((member) => end(member, "/etc/etcd/pki", ["server", "peer"], "etcd")));
         await end("control-plane-1", "/etc/kubernetes/pki", ["apiserver", "apiserver-etcd-client"], "kube-apiserver");
         await isSilent(cluster);
 
-        // As the engine does by itself from `renewCertificatesBefore` days before their end.
+        // The engine does this automatically within `renewCertificatesBefore` days of expiry.
         const names = ["etcd-*-server", "etcd-*-peer", "*-etcd-client", "*-pki-admin"];
         const made = names.flatMap((name) => ["--replace", `**::${name}`]);
         const output = await cluster.start(...made).succeeds();
@@ -100,16 +100,16 @@ describe("external etcd", () => {
         await allMembersVote(cluster);
     });
 
-    it("is refused another place", async () => {
+    it("refuses a switch to stacked etcd", async () => {
         cluster.configure({ etcd: "stacked", replace: [] });
         assert.match(await cluster.pulumi("preview").fails(), /etcd: external cannot become stacked/);
         cluster.configure({ etcd: "external", replace: members });
     });
 
-    it("is seen whole by the status", () => isHealthyWith(cluster, members));
+    it("is reported healthy by `status`", () => isHealthyWith(cluster, members));
 });
 
-/** Ends certificates of a machine: nobody takes such a one, signed by itself, and no process goes on with what it had. */
+/** Replaces certificates with expired, self-signed ones, and kills the process that has loaded the old ones. */
 async function end(machine: string, folder: string, names: readonly string[], process: string): Promise<void> {
     const ended = (file: string): string =>
         `openssl x509 -in ${file}.crt -signkey ${file}.key -days 0 -out /run/ended.crt; cat /run/ended.crt >${file}.crt`;
@@ -119,7 +119,7 @@ async function end(machine: string, folder: string, names: readonly string[], pr
     );
 }
 
-/** The members whose machines are others than before. */
+/** The members whose machines were replaced. */
 function changed(before: readonly string[], after: readonly string[]): string[] {
     return after.filter((each) => !before.includes(each)).map((each) => each.replace(/ .*/, ""));
 }

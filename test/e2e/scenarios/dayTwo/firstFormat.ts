@@ -16,7 +16,7 @@ const cluster = localCluster("e2e-format", 218, {
     workerNodes: 2,
 });
 
-describe("a running cluster with format 1 of the state", () => {
+describe("a running cluster with state format 1", () => {
     before(async function () {
         const folder = programOf(firstRelease, this);
         await startDocker();
@@ -26,7 +26,7 @@ describe("a running cluster with format 1 of the state", () => {
 
     after(() => cluster.stop());
 
-    it("takes this program in one update as its preview says, with the same nodes and an API that answers", async () => {
+    it("migrates in one update that matches its preview, keeping its nodes and API availability", async () => {
         const nodes = () => cluster.kubectl(["get", "nodes", "--output", "jsonpath={.items[*].metadata.uid}"]);
         const before = await nodes();
         const predicted = await cluster.predictedSteps();
@@ -41,7 +41,7 @@ describe("a running cluster with format 1 of the state", () => {
         await isHealthyWith(cluster, controlPlanes);
     });
 
-    it("has a HorizontalPodAutoscaler work then", () => autoscalerWorks(cluster));
+    it("supports a HorizontalPodAutoscaler afterwards", () => autoscalerWorks(cluster));
 
-    it("enforces NetworkPolicies then", () => policiesHold(cluster, "worker-1", "worker-2"));
+    it("enforces NetworkPolicies afterwards", () => policiesHold(cluster, "worker-1", "worker-2"));
 });

@@ -7,7 +7,7 @@ describe("a cluster of five control planes", () => {
         workerNodes: 0,
     });
 
-    it("comes up with five members of etcd", async () => {
+    it("comes up with five etcd members", async () => {
         await five.isStarted();
 
         assert.equal((await five.readyNodes()).length, 5);

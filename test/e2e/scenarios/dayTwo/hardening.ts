@@ -22,7 +22,7 @@ describe("a running cluster that is hardened", () => {
 
     after(() => cluster.stop());
 
-    it("gets all of it by one edit, while every API server reads what another one wrote", async () => {
+    it("applies all hardening in one update, while Secrets stay readable across API servers", async () => {
         assert.deepEqual(await keysInEtcd(cluster), ["plain"]);
 
         await whileSecretsAreRead(() =>
@@ -38,7 +38,7 @@ describe("a running cluster that is hardened", () => {
         snapshot = await cluster.backup();
     });
 
-    it("gets a new key by one edit, without a restart", async () => {
+    it("rotates the encryption key in one update, without a restart", async () => {
         const processes = () =>
             Promise.all(controlPlanes.map((machine) => cluster.onMachine(machine, "pidof kube-apiserver")));
         const before = await processes();
@@ -51,7 +51,7 @@ describe("a running cluster that is hardened", () => {
         assert.deepEqual(await processes(), before);
     });
 
-    it("keeps a key whose change was interrupted and is taken back", async () => {
+    it("refuses to revert an interrupted key rotation", async () => {
         cluster.configure({ encryptionKeyVersion: 3 });
         await killedAt(cluster, ["create-replacement control-plane-1-encrypt", 500]);
         cluster.configure({ encryptionKeyVersion: 2 });
@@ -59,7 +59,7 @@ describe("a running cluster that is hardened", () => {
         assert.match(await cluster.start().fails(), /set encryptionKeyVersion to 3/);
     });
 
-    it("ends that change with another machine for a control plane that was lost", async () => {
+    it("completes that rotation while replacing a lost control plane", async () => {
         await lose(cluster, "control-plane-3");
         cluster.configure({ encryptionKeyVersion: 3, replace: ["control-plane-3"] });
 
@@ -88,7 +88,7 @@ function write(name: string, word: string, immutable = false): Promise<string> {
     });
 }
 
-/** Each write reads the one before it, which the load balancer has sent to any API server. */
+/** Each apply reads the previous write, which the load balancer may have sent to a different API server. */
 async function whileSecretsAreRead(work: () => Promise<unknown>): Promise<void> {
     const answers: string[] = [];
     const done = work().then(() => true);

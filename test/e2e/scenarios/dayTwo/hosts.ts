@@ -15,7 +15,7 @@ const cluster = newCluster(stack, {
 });
 const nodes = ["control-plane-1", "control-plane-2", "control-plane-3", "worker-1", "worker-2"];
 
-describe("machines that are there", () => {
+describe("existing machines", () => {
     let hosts: Record<string, ExistingMachine> = {};
     let spare: ExistingMachine;
 
@@ -35,7 +35,7 @@ describe("machines that are there", () => {
         await machines.stop();
     });
 
-    it("are refused while everybody can read their key", async () => {
+    it("are refused while their SSH key is stored in plain text", async () => {
         cluster.configure({ hosts, hostsKey: machines.key });
 
         assert.match(await cluster.pulumi("preview").fails(), /hostsKey: is stored in plain text/);
@@ -48,20 +48,20 @@ describe("machines that are there", () => {
         const update = cluster.start();
         await update.succeeds();
 
-        // A preview does not tell of the engine's own providers, which come with the first update.
+        // A preview omits the default providers, which the first update creates.
         const done = update.events.operations().filter((step) => !/^create default(_|$)/.test(step));
         assert.deepEqual(done, predicted);
         await isSettled(cluster);
         assert.deepEqual(await cluster.readyNodes(), nodes);
     });
 
-    it("are seen whole by the status", async () => {
+    it("are reported healthy by `status`", async () => {
         const { code, stdout } = await cluster.status();
 
         assert.equal(code, 0, stdout);
     });
 
-    it("are no machines of a second stack", async () => {
+    it("cannot be claimed by a second stack", async () => {
         const other = newCluster(`${stack}-2`, { platform: "hosts", controlPlaneNodes: 1, workerNodes: 0 });
         other.configure({ hosts: { "load-balancer": spare, "control-plane-1": hosts["worker-1"] } });
         other.configure({ hostsKey: await encrypted(other, machines.key) });
@@ -74,7 +74,7 @@ describe("machines that are there", () => {
         await isClear(machines, 17);
     });
 
-    it("can be given in the place of another one, which is cleared", async () => {
+    it("can replace another machine, which is wiped", async () => {
         const { "worker-2": old } = hosts;
         hosts = { ...hosts, "worker-2": spare };
 
@@ -86,20 +86,20 @@ describe("machines that are there", () => {
         spare = old ?? assert.fail();
     });
 
-    it("are cleared and join again, the first control plane too", async () => {
+    it("are wiped and rejoin when listed in `replace`, even the first control plane", async () => {
         await change(cluster, { replace: ["control-plane-1"] }, { machines: ["control-plane-1"] });
 
         assert.deepEqual(await cluster.readyNodes(), nodes);
         assert.equal((await cluster.etcdMembers("control-plane-2")).length, 3);
     });
 
-    it("are cleared and set up again with the load balancer", async () => {
+    it("are wiped and set up again together with the load balancer", async () => {
         await changeWithLoadBalancer(cluster, ["control-plane-2"]);
 
         assert.deepEqual(await cluster.readyNodes(), nodes);
     });
 
-    it("can be dead when another one is given in their place", async () => {
+    it("can be replaced while dead", async () => {
         await machines.kill(14);
         hosts = { ...hosts, "control-plane-3": spare };
 
@@ -112,7 +112,7 @@ describe("machines that are there", () => {
         );
     });
 
-    it("run no kubelet when they come back after another one has got their name", async () => {
+    it("run no kubelet when they boot after being replaced", async () => {
         await machines.boot(14);
 
         assert.equal(await machines.on(14, "systemctl is-active kubelet || true"), "inactive\n");
@@ -123,7 +123,7 @@ describe("machines that are there", () => {
         await machines.kill(14);
     });
 
-    it("are left as they are when somebody else uses them, and named", async () => {
+    it("are reported and left untouched when already in use", async () => {
         await machines.on(15, "systemctl is-active kubelet");
         const other = await machines.make(18);
         await machines.on(18, "install -D /dev/null /etc/kubernetes/kubelet.conf");
@@ -139,12 +139,12 @@ describe("machines that are there", () => {
         assert.equal(await machines.on(18, "ls /etc/kubernetes"), "kubelet.conf\n");
     });
 
-    it("are all cleared, and a cluster again with the data of a snapshot, by a restore that has another load balancer", async () => {
+    it("are all rebuilt from a snapshot by a restore that also replaces the load balancer", async () => {
         const { api } = cluster;
         await write(cluster, "before");
         const restoreFrom = await cluster.backup();
         await write(cluster, "after");
-        // It is where nodes were taken out until now, and none of its keys opens the machine that has its address.
+        // Node removal used to run on the old load balancer, whose SSH keys do not match the new one at its address.
         hosts = { ...hosts, "load-balancer": await machines.make(11) };
         cluster.configure({ hosts });
 
@@ -156,7 +156,7 @@ describe("machines that are there", () => {
         await isSettled(cluster);
     });
 
-    it("are cleared when they are taken out, one by one and all at once", async () => {
+    it("are wiped when removed, singly or by destroying the cluster", async () => {
         const { "worker-2": gone, ...others } = hosts;
         assert.ok(gone);
         await change(cluster, { workerNodes: 1, hosts: others }, { machines: ["worker-2"], clusterSteps: ["declare"] });

@@ -25,7 +25,7 @@ const cluster = newCluster("e2e-hosts-etcd", {
 });
 const names = ["admin", "control-plane-1", "worker-1", ...members];
 
-describe("machines that are there behind a bastion, with external etcd and a load balancer of somebody else's", () => {
+describe("existing machines behind a bastion, with external etcd and an external load balancer", () => {
     let hosts: Record<string, ExistingMachine> = {};
     let spare: ExistingMachine;
 
@@ -53,7 +53,7 @@ describe("machines that are there behind a bastion, with external etcd and a loa
         await isHealthyWith(cluster, members);
     });
 
-    it("are cleared and become members again", async () => {
+    it("are wiped and rejoin etcd when listed in `replace`", async () => {
         const before = await memberId("etcd-1");
 
         await change(cluster, { replace: ["etcd-1"] }, { machines: ["etcd-1"] });
@@ -62,11 +62,11 @@ describe("machines that are there behind a bastion, with external etcd and a loa
         assert.notEqual(await memberId("etcd-1"), before);
     });
 
-    it("can be dead when another one is given in the place of a member", async () => {
+    it("can replace a dead etcd member", async () => {
         await machines.kill(dead);
         hosts = { ...hosts, "etcd-2": spare };
 
-        // Another address is another flag of all API servers, of which this is the only one.
+        // A new member address changes an API server flag, which restarts the only API server.
         await change(
             cluster,
             { hosts },
@@ -76,7 +76,7 @@ describe("machines that are there behind a bastion, with external etcd and a loa
         await isHealthyWith(cluster, members);
     });
 
-    it("are cleared all at once, and the load balancer goes on", async () => {
+    it("are all wiped on destroy, while the load balancer keeps running", async () => {
         await cluster.stop();
 
         for (const number of [bastion, ...others.filter((number) => number !== dead)]) {
@@ -86,13 +86,13 @@ describe("machines that are there behind a bastion, with external etcd and a loa
     });
 });
 
-/** Has its sshd let nobody in who comes from elsewhere. */
+/** Makes the machine's sshd accept logins only from the bastion. */
 async function isBehindBastion(number: number): Promise<void> {
     const config = "/etc/ssh/sshd_config.d/bastion.conf";
     await machines.on(number, `echo AllowUsers admin@172.31.239.${bastion} >${config} && systemctl restart ssh`);
 }
 
-/** Sets up the load balancer as its owner does. */
+/** Configures the external load balancer, as its owner would. */
 async function balances(address: string): Promise<void> {
     await machines.on(
         balancer,

@@ -12,7 +12,7 @@ const settings = { platform: "hosts", workerNodes: 0, ...containerSettings };
 const spare = 15;
 const made = new Map<number, ExistingMachine>();
 
-describe("an address that moves", () => {
+describe("a virtual address", () => {
     before(async () => {
         await machines.start();
         await Promise.all([11, 12, 13, 14, spare].map(async (number) => made.set(number, await machines.make(number))));
@@ -22,7 +22,7 @@ describe("an address that moves", () => {
         await machines.stop();
     });
 
-    describe("between control planes", () => {
+    describe("shared by control planes", () => {
         const cluster = newCluster("e2e-address", { ...settings, controlPlaneNodes: 3, virtualAddress });
         const hosts = hostsOf({ admin: 11, "control-plane-1": 12, "control-plane-2": 13, "control-plane-3": 14 });
 
@@ -41,7 +41,7 @@ describe("an address that moves", () => {
             assert.equal(code, 0, stdout);
         });
 
-        it("leaves a machine that dies, and does not come back with it", async () => {
+        it("fails over when its holder dies, and does not fail back", async () => {
             const numbers = [12, 13, 14];
             const dead = await holder(numbers);
             const living = numbers.filter((number) => number !== dead);
@@ -59,13 +59,13 @@ describe("an address that moves", () => {
                         ? true
                         : undefined,
                 );
-                // Longer than it takes to move.
+                // Longer than a failover takes.
                 await pause(5000);
             });
             assert.equal(await holder(numbers), next);
         });
 
-        it("stays with the others when a machine that has it is given up for another one", async () => {
+        it("moves to another machine when its holder is replaced", async () => {
             const leaving = await holder([12, 13, 14]);
             const name = controlPlanes[leaving - 12] ?? assert.fail();
 
@@ -81,8 +81,8 @@ describe("an address that moves", () => {
         });
     });
 
-    describe("between load balancers", () => {
-        // The address that the only load balancer has at first.
+    describe("shared by load balancers", () => {
+        // Initially the address of the single load balancer.
         const address = `${network}.11`;
         const cluster = newCluster("e2e-address-pair", { ...settings, controlPlaneNodes: 1 });
         const hosts = hostsOf({ "load-balancer": 11, "control-plane-1": 13 });
@@ -91,7 +91,7 @@ describe("an address that moves", () => {
             await cluster.stop();
         });
 
-        it("is the endpoint of a cluster whose load balancer had it alone", async () => {
+        it("can reuse the address of a cluster's single load balancer", async () => {
             cluster.configure({ hosts: hosts(), hostsKey: await encrypted(cluster, machines.key) });
             await cluster.start().succeeds();
             const own = `${network}.16`;
@@ -108,7 +108,7 @@ describe("an address that moves", () => {
             assert.equal(code, 0, stdout);
         });
 
-        it("leaves one whose HAProxy does not serve, and one that dies", async () => {
+        it("fails over when HAProxy stops, and when its holder dies", async () => {
             const first = await holder([11, 12], address);
             const second = first === 11 ? 12 : 11;
             await underTraffic(cluster.api, 8, async () => {
@@ -125,7 +125,7 @@ describe("an address that moves", () => {
     });
 });
 
-/** The key `hosts` from numbers of machines, once they are made. */
+/** Builds the `hosts` setting from machine numbers. Lazy, because the machines are created later. */
 function hostsOf(numbers: Readonly<Record<string, number>>): () => Record<string, ExistingMachine> {
     return () =>
         Object.fromEntries(
@@ -133,7 +133,7 @@ function hostsOf(numbers: Readonly<Record<string, number>>): () => Record<string
         );
 }
 
-/** The number of the machine that has the address; fails unless it is one of them, and only one. */
+/** Returns the number of the machine that holds the address. Fails unless exactly one does. */
 async function holder(numbers: readonly number[], address = virtualAddress): Promise<number> {
     const holders = await Promise.all(
         numbers.map(async (number) => {

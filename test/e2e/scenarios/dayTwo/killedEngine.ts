@@ -67,7 +67,7 @@ const changes: readonly ChangeOfNodes[] = [
 ];
 
 for (const { title, workers, ...change } of changes) {
-    describe(`${title}, with an engine that is killed`, () => {
+    describe(`${title}, when the engine is killed`, () => {
         survivesKills(cluster, { before: { workerNodes: 3 }, ...change }, async () => {
             await controlPlanesAre(cluster, [1, 2, 3]);
             assert.deepEqual(
@@ -78,7 +78,7 @@ for (const { title, workers, ...change } of changes) {
     });
 }
 
-describe("another machine for a control plane that is taken back in the middle", () => {
+describe("a control plane replacement that is reverted midway", () => {
     before(() => cluster.reset());
 
     const moments: readonly { title: string; moment: Moment }[] = [
@@ -92,7 +92,7 @@ describe("another machine for a control plane that is taken back in the middle",
         it(title, () => isTakenBack(() => killedAt(cluster, moment)));
     }
 
-    it("leaves it a member again when its Node was deleted and its eviction had not ended", async () => {
+    it("makes the control plane a member again when its Node was deleted but its eviction had not finished", async () => {
         const isGone = async () => !(await cluster.readyNodes()).includes("control-plane-3") || undefined;
 
         await isTakenBack(() =>
@@ -103,7 +103,7 @@ describe("another machine for a control plane that is taken back in the middle",
     });
 });
 
-/** Replaces the third control plane, has the engine killed in it, takes the edit back, and asserts that all are members. */
+/** Starts to replace control-plane-3, kills the engine, reverts the edit, and asserts that all three are members. */
 async function isTakenBack(kill: () => Promise<void>): Promise<void> {
     await underTraffic(cluster.api, 5, async () => {
         cluster.configure({ replace: ["control-plane-3"] });

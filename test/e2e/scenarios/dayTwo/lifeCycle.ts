@@ -11,7 +11,7 @@ import { dataOf, restore, write } from "../../support/restores";
 const from = "1.36.4";
 const to = defaultKubernetes;
 
-describe("the life of a hardened cluster of one node on platform hosts", () => {
+describe("the life cycle of a hardened single-node cluster on platform hosts", () => {
     const site = new HostsCluster("e2e-life", 241, ["load-balancer", "control-plane-1"]);
     const { cluster } = site;
     const get = (path: string, ...what: string[]): Promise<string> =>
@@ -32,14 +32,14 @@ describe("the life of a hardened cluster of one node on platform hosts", () => {
         rmSync(earlier, { recursive: true, force: true });
     });
 
-    it("begins with the previous release", async () => {
+    it("is created with the previous release", async () => {
         await cluster.upWith(earlier);
 
         await write(cluster, "before");
         assert.deepEqual(await cluster.readyNodes(), ["control-plane-1"]);
     });
 
-    it("takes this release without a drain, and without an upgrade although no version is set", async () => {
+    it("migrates to this release without a drain, and without an upgrade although no version is set", async () => {
         const pod = await evictablePod();
         cluster.configure({ kubernetesVersion: undefined, deletionProtection: true });
 
@@ -87,7 +87,7 @@ describe("the life of a hardened cluster of one node on platform hosts", () => {
         assert.deepEqual(new Set(places.split(" ")), new Set(["control-plane-1"]));
     });
 
-    it("encrypts Secrets, logs who made them, and refuses privileged pods", () => hardeningHolds(cluster));
+    it("encrypts Secrets, audits who created them, and refuses privileged pods", () => hardeningHolds(cluster));
 
     it("is destroyed only after its protection is turned off", async () => {
         await assert.rejects(cluster.stop(), /deletionProtection/);

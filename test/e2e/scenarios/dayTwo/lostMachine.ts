@@ -39,7 +39,7 @@ const losses: readonly LossOfNode[] = [
 ];
 
 for (const { title, workers, ...loss } of losses) {
-    describe(`${title} and is lost for good in the middle`, () => {
+    describe(`permanent loss, mid-update, of ${title}`, () => {
         survivesLoss(cluster, loss, async () => {
             await controlPlanesAre(cluster, [1, 2, 3]);
             assert.deepEqual(

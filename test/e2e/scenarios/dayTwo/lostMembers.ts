@@ -2,7 +2,7 @@ import { allMembersVote } from "../../support/externalEtcd";
 import { survivesKills, survivesLoss } from "../../support/kills";
 import { cluster } from "../../support/etcdCluster";
 
-describe("another machine for a member of external etcd, with an engine that is killed", () => {
+describe("replacing an external etcd member, when the engine is killed", () => {
     survivesKills(
         cluster,
         {
@@ -24,7 +24,7 @@ describe("another machine for a member of external etcd, with an engine that is 
     );
 });
 
-describe("another machine for a member of external etcd, which is lost for good in the middle", () => {
+describe("replacing an external etcd member, when the new machine is permanently lost mid-update", () => {
     survivesLoss(
         cluster,
         {

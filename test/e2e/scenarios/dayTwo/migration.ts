@@ -62,7 +62,7 @@ describe(`a running cluster of commit ${previousRelease}, whose workers have the
         }
     });
 
-    it("names a worker that died in an interrupted change, when that change is reverted", async () => {
+    it("reports a worker that died in an interrupted change, when that change is reverted", async () => {
         const flags = { kubeletExtraArgs: { "max-pods": "77" } };
         cluster.configure({ nodes: { "worker-1": flags, "worker-3": flags } });
         await killedAt(cluster, ["rollout worker-3", 0]);
@@ -88,7 +88,7 @@ async function list(kinds: string, fields: string): Promise<string[]> {
     return lines(await cluster.kubectl(["get", kinds, "--output", `jsonpath={range .items[*]}${fields}{"\\n"}{end}`]));
 }
 
-/** These pods have no controller, so they are gone for good after an eviction. */
+/** These pods have no controller, so they are not recreated after an eviction. */
 async function runPodOnEachWorker(): Promise<void> {
     const image = await cluster.imageWithShell();
     const containers = [{ name: "sleep", image, command: ["/bin/busybox", "sleep", "86400"] }];

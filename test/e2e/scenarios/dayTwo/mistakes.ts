@@ -53,7 +53,7 @@ describe("a cluster with data, when its operator makes mistakes,", () => {
         });
     }
 
-    it("gets identities and protection without a step on any node", async () => {
+    it("records machine identities and deletion protection without a step on any node", async () => {
         setImage(nodes, "debian-12");
         cluster.configure({ deletionProtection: true });
 
@@ -101,7 +101,7 @@ describe("a cluster with data, when its operator makes mistakes,", () => {
         await isSettled(cluster);
     });
 
-    it("refuses a new image for all control planes, and takes it for one", async () => {
+    it("refuses a new image for all control planes, and accepts it for one", async () => {
         setImage(controlPlanes, "debian-13");
         assert.match(await cluster.pulumi("preview").fails(), /3 of 3 etcd members would lose their disks/);
         setImage(controlPlanes.slice(1), "debian-12");

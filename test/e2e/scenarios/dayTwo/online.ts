@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { Computer } from "../../support/internet/computer";
 import type { Fault } from "../../support/internet/sites";
 
-/** In the order in which a first start needs them. */
+/** In the order in which the first `npm start` needs them. */
 const sites: readonly { readonly site: string; readonly named?: string; readonly faults: readonly Fault[] }[] = [
     { site: "get.pulumi.com", faults: ["unavailable", "cut", "changed", "untrusted"] },
     { site: "dl.k8s.io", faults: ["unavailable", "stalled", "cut", "changed", "untrusted"] },
@@ -23,7 +23,7 @@ describe("a new computer with internet access", () => {
 
     for (const { site, named = site, faults } of sites) {
         for (const fault of faults) {
-            it(`is told when ${site} is ${fault}`, async () => {
+            it(`gets an error with retry advice when a download from ${site} is ${fault}`, async () => {
                 computer.fail(site, fault);
 
                 const { code, output } = await computer.npm("start", "--", "--online").finished;
@@ -34,7 +34,7 @@ describe("a new computer with internet access", () => {
         }
     }
 
-    it("has a cluster by one command, which goes on where it was", async () => {
+    it("creates a cluster when the same command is run again", async () => {
         computer.fail("none");
 
         const output = await computer.npm("start", "--", "--online").succeeds();
@@ -42,11 +42,11 @@ describe("a new computer with internet access", () => {
         assert.equal(readyNodes(output), 5, output);
     });
 
-    it("makes one of machines that download all software themselves", async () => {
+    it("creates a cluster from machines that download all software themselves", async () => {
         await computer.npm("exec", "--", ...mocha, "test/e2e/scenarios/downloads.ts").succeeds();
     });
 
-    it("has one from an empty cache also behind a proxy", async () => {
+    it("creates a cluster from an empty cache behind a proxy", async () => {
         await computer.npm("stop").succeeds();
         await computer.run("rm", "--recursive", ".cache");
         computer.moveBehindProxy();
@@ -58,7 +58,7 @@ describe("a new computer with internet access", () => {
     });
 });
 
-/** As `kubectl get nodes` lists them. */
+/** Counts the Ready nodes in the output of `kubectl get nodes`. */
 function readyNodes(output: string): number {
     return output.split("\n").filter((line) => /^(control-plane|worker)-\d+ +Ready /.test(line)).length;
 }

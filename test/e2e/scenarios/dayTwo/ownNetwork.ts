@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { localCluster } from "../../support/clusters";
 
-describe("a cluster whose pod network is the user's, and does the work of kube-proxy", () => {
+describe("a cluster whose user brings a CNI that replaces kube-proxy", () => {
     const cluster = localCluster("e2e-network", 253, {
         controlPlaneNodes: 1,
         workerNodes: 1,
@@ -9,7 +9,7 @@ describe("a cluster whose pod network is the user's, and does the work of kube-p
         kubeProxyMode: "none",
     });
 
-    it("has neither, also after another setting", async () => {
+    it("installs neither a CNI nor kube-proxy, even after a setting changes", async () => {
         await cluster.start().succeeds();
         assert.equal(await daemonSets(), "");
 

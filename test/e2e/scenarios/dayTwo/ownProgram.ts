@@ -59,7 +59,7 @@ describe("a user's own program", () => {
             assert.match(stdout, /^dev: refused.*KubeadmCluster shop.*dnsDomain/s);
         });
 
-        it("has status, kubectl and backup for its only cluster", async () => {
+        it("supports status, kubectl and backup for its only cluster", async () => {
             await assertCommandsWork("shop", ["control-plane-1"], []);
         });
 
@@ -96,14 +96,14 @@ describe("a user's own program", () => {
             assert.deepEqual(await unencrypted(), ["shop-cluster-configuration"]);
         });
 
-        it("asks which cluster is meant", async () => {
+        it("requires --cluster when there are two clusters", async () => {
             const { code, output } = await cli("status").finished;
 
             assert.equal(code, 2);
             assert.match(output, /--cluster: lab, shop/);
         });
 
-        it("has status, kubectl and backup for each cluster", async () => {
+        it("supports status, kubectl and backup for each cluster", async () => {
             await assertCommandsWork("shop", ["control-plane-1", "worker-1"], ["--cluster", "shop"]);
             await assertCommandsWork("lab", ["control-plane-1"], ["--cluster", "lab"]);
         });

@@ -109,7 +109,7 @@ describe("a cluster with its own node names, kubelet flags, cloud provider, imag
             await cluster.start().succeeds();
         });
 
-        it("has named each change in the review", () => {
+        it("has listed each change in the review", () => {
             for (const key of ["kubeletExtraArgs", "dnsUpstreams", "dnsStubDomains", "etcdCertSANs"]) {
                 assert.match(review, new RegExp(`"why":"[^"]*${key}`));
             }

@@ -7,13 +7,13 @@ import { isHealthyWith, statusOf } from "../../support/status";
 
 const needy = ["control-plane-2", "worker-1"];
 
-describe("machines whose updates wait for a reboot", () => {
+describe("machines that need a reboot after OS updates", () => {
     before(async () => {
         await cluster.reset();
         await Promise.all(needy.map((machine) => cluster.onMachine(machine, "touch /run/reboot-required")));
     });
 
-    it("are named by the status", async () => {
+    it("are reported by `status`", async () => {
         const { findings } = await statusOf(cluster);
 
         assert.deepEqual(
@@ -22,7 +22,7 @@ describe("machines whose updates wait for a reboot", () => {
         );
     });
 
-    it("get it, and no others, while the API answers", async () => {
+    it("are the only ones rebooted, while the API stays available", async () => {
         const machines = await cluster.machines();
         const before = await Promise.all(machines.map(startOf));
 
@@ -37,7 +37,7 @@ describe("machines whose updates wait for a reboot", () => {
         await isHealthyWith(cluster, controlPlanes);
     });
 
-    it("leave nothing to do", async () => {
+    it("need no further reboot or update", async () => {
         assert.equal(await cluster.command("reboot").succeeds(), "No node or etcd member needs a reboot.\n");
         await isSettled(cluster);
     });

@@ -8,7 +8,7 @@ import { cluster } from "../../support/dayTwoCluster";
 const auditFlags = { "audit-policy-file": "/etc/kubernetes/files/audit.yaml", "audit-log-path": "-" };
 const flags = { "max-requests-inflight": "900", ...auditFlags };
 
-describe("settings of a cluster that runs", () => {
+describe("settings of a running cluster", () => {
     let nodes: string[] = [];
 
     before(async () => {
@@ -16,7 +16,7 @@ describe("settings of a cluster that runs", () => {
         nodes = await cluster.readyNodes();
     });
 
-    it("are changed in the API server, in etcd, in all kubelets, in kube-proxy, containerd and HAProxy, one control plane after another", async () => {
+    it("are applied to the API server, etcd, kubelets, kube-proxy, containerd and HAProxy, one control plane at a time", async () => {
         const settings = {
             apiServerExtraArgs: flags,
             controlPlaneFiles: {
@@ -73,8 +73,8 @@ describe("settings of a cluster that runs", () => {
         await cluster.kubectl(["delete", "pod", "mirrored", "--grace-period", "0"]);
     });
 
-    it("that containerd and HAProxy do not know leave these as they were, and say so", async () => {
-        // An address that the machine does not have and a runtime without a type are seen only when these programs start.
+    it("are reported and rolled back when containerd or HAProxy rejects them", async () => {
+        // A non-local bind address and a runtime without a type are only detected when HAProxy and containerd start.
         const runtime = '[plugins."io.containerd.cri.v1.runtime"';
         const wrong: { settings: Settings; expected: RegExp }[] = [
             {
@@ -109,7 +109,7 @@ describe("settings of a cluster that runs", () => {
         assert.doesNotMatch(left, /registry|toml/);
     });
 
-    it("that a component does not take leave it running as before, and say so", async () => {
+    it("are reported and rolled back when the API server rejects them", async () => {
         const settings = { apiServerExtraArgs: { ...flags, vmodule: "many" } };
 
         const output = await underTraffic(cluster.api, 5, async () => {
@@ -121,13 +121,13 @@ describe("settings of a cluster that runs", () => {
         assert.match(output, /invalid argument .*many.* for .*--vmodule/);
         assert.match(output, /the change was rolled back/);
         assert.match(await cluster.process("control-plane-1", "kube-apiserver"), /^--max-requests-inflight=900$/m);
-        // Taken back, it is the edit before, and yet the node that failed is settled.
+        // The revert restores the previous configuration, but the failed node's settle step still runs.
         await change(cluster, { apiServerExtraArgs: flags }, { machines: ["control-plane-1"] });
         await change(cluster, { apiServerExtraArgs: {} }, { machines: controlPlanes });
     });
 });
 
-/** What events say of a pod. */
+/** The messages of a pod's events. */
 function wordsOn(pod: string): Promise<string> {
     const path = "jsonpath={.items[*].message}";
     return cluster.kubectl(["get", "events", "--field-selector", `involvedObject.name=${pod}`, "--output", path]);

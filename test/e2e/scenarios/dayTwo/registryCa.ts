@@ -3,11 +3,11 @@ import { createServer, type Server } from "node:https";
 import { cluster } from "../../support/oneNodeCluster";
 import { run, waitFor } from "../../support/command";
 
-/** This computer, in the network of the machines. */
+/** This computer's address in the machines' network. */
 const address = "172.31.215.1";
 const registry = `${address}:5443`;
 
-describe("a registry with a CA of its own", () => {
+describe("a registry with a private CA", () => {
     const asked = new Set<string | undefined>();
     let server: Server | undefined;
     let pem: string;
@@ -26,11 +26,11 @@ describe("a registry with a CA of its own", () => {
         server?.close().closeAllConnections();
     });
 
-    it("is refused at first", async () => {
+    it("is not trusted by default", async () => {
         assert.match(await pull(registry, "before"), /unknown authority/);
     });
 
-    it("is asked for images with registryCas, also as a mirror", async () => {
+    it("is trusted with registryCas, also as a mirror", async () => {
         cluster.configure({ registryCas: { [registry]: pem.slice(pem.indexOf("-----BEGIN CERTIFICATE")) } });
         await cluster.start().succeeds();
 
@@ -40,7 +40,7 @@ describe("a registry with a CA of its own", () => {
         assert.deepEqual([...asked], ["direct", "mirrored"]);
     });
 
-    it("is refused again without the key", async () => {
+    it("is no longer trusted after registryCas is removed", async () => {
         cluster.configure({ registryCas: undefined });
         await cluster.start().succeeds();
 
@@ -48,7 +48,7 @@ describe("a registry with a CA of its own", () => {
     });
 });
 
-/** Why a pod does not get an image, which the registry does not have. */
+/** Runs a pod with an image that the registry lacks, and returns the pull error. */
 async function pull(host: string, name: string): Promise<string> {
     await cluster.kubectl(["run", name, "--image", `${host}/${name}:1`]);
     const message = "jsonpath={.status.containerStatuses[0].state.waiting.message}";

@@ -4,20 +4,20 @@ import { controlPlanes } from "../../support/clusters";
 import { endCertificates, shortenCertificate } from "../../support/certificates";
 import { cluster } from "../../support/dayTwoCluster";
 
-describe("certificates that have all ended, so that no API server answers", () => {
+describe("expired certificates that have taken all API servers down", () => {
     before(async () => {
         await endIn60Days(controlPlanes);
-        // Makes the stack know when they end.
+        // An update records the expiry dates in the stack.
         cluster.configure({ schedulerExtraArgs: { v: "1" } });
         await cluster.start().succeeds();
         await Promise.all(controlPlanes.map((machine) => endCertificates(cluster, machine)));
         await isSilent(cluster);
     });
 
-    it("are renewed by the update that finds them due, with which the cluster is back", async () => {
+    it("are renewed by the update that finds them due, which brings the API back", async () => {
         cluster.configure({ renewCertificatesBefore: 90 });
 
-        // The operator's certificate is as old.
+        // The administrator's certificate would have expired too.
         const output = await cluster.start("--replace", "**::*-pki-admin").succeeds();
 
         assert.match(output, /control-plane-3: renewing expired certificates/);
@@ -27,10 +27,10 @@ describe("certificates that have all ended, so that no API server answers", () =
     });
 });
 
-describe("a certificate that ends in 60 days", () => {
+describe("a certificate that expires in 60 days", () => {
     before(() => endIn60Days(["control-plane-2"]));
 
-    it("is seen by an update that is about something else, and named in the outputs", async () => {
+    it("is detected by an unrelated update, and reported in the outputs", async () => {
         await change(cluster, { schedulerExtraArgs: { v: "1" } }, { machines: controlPlanes });
 
         const daysLeft = await daysOf("control-plane-2");
@@ -52,13 +52,13 @@ describe("a certificate that ends in 60 days", () => {
     });
 });
 
-/** Gives these control planes certificates that end in 60 days, which is not yet soon. */
+/** Gives these control planes certificates that expire in 60 days, outside the renewal window. */
 async function endIn60Days(machines: readonly string[]): Promise<void> {
     await cluster.reset({ renewCertificatesBefore: 30 });
     await Promise.all(machines.map((machine) => shortenCertificate(cluster, machine, 60)));
 }
 
-/** How many days the stack says that the certificates of a control plane have left. */
+/** Days until a control plane's certificates expire, according to the stack outputs. */
 async function daysOf(machine: string): Promise<number> {
     const ends = (await cluster.output("certificatesEnd")) as Readonly<Record<string, string>>;
     return (Date.parse(ends[machine] ?? "") - Date.now()) / (24 * 3600 * 1000);
@@ -70,7 +70,7 @@ async function serials(): Promise<Record<string, string>> {
     return Object.fromEntries(await Promise.all(all)) as Record<string, string>;
 }
 
-/** The serial number that the API server of a machine shows to who connects. */
+/** The serial number of the certificate that a machine's API server presents. */
 function servedBy(machine: string): Promise<string> {
     const connect = "openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null";
     return cluster.onMachine(machine, `${connect} | openssl x509 -noout -serial`);

@@ -145,7 +145,7 @@ describe("status and repair, on a component in another project", () => {
         await project.configure("settings", settings);
     });
 
-    it("applies no pending change in a repair; the update keeps the Corefile and names the edits that it overwrites", async () => {
+    it("applies no pending change in a repair; the update keeps the Corefile and reports the edits that it overwrites", async () => {
         const kubelet = {
             script: "echo '# mine' >>/var/lib/kubelet/config.yaml",
             on: "worker-1",

@@ -5,10 +5,10 @@ import { run } from "../../support/command";
 import { cluster } from "../../support/dayTwoCluster";
 import { controlPlanesAre, machineOf } from "../../support/nodes";
 
-describe("another machine", () => {
+describe("the `replace` setting", () => {
     before(() => cluster.reset());
 
-    it("comes for all three control planes in one edit, one after another", async () => {
+    it("replaces all three control planes in one update, one at a time", async () => {
         const before = await Promise.all(controlPlanes.map((node) => machineOf(cluster, node)));
 
         await change(cluster, { replace: controlPlanes }, { machines: controlPlanes });
@@ -21,7 +21,7 @@ describe("another machine", () => {
         await controlPlanesAre(cluster, [1, 2, 3]);
     });
 
-    it("comes for a control plane whose machine is dead", async () => {
+    it("replaces a control plane whose machine is dead", async () => {
         cluster.configure({ replace: [] });
         await cluster.start().succeeds();
         await run("docker", ["kill", cluster.container("control-plane-2")]);
@@ -31,7 +31,7 @@ describe("another machine", () => {
         await controlPlanesAre(cluster, [1, 2, 3]);
     });
 
-    it("comes for a load balancer whose machine is dead, and for nodes with it", async () => {
+    it("replaces a dead load balancer together with nodes", async () => {
         await run("docker", ["kill", cluster.container("load-balancer")]);
 
         await changeWithLoadBalancer(cluster, ["control-plane-1", "worker-1"]);

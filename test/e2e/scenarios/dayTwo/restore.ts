@@ -17,8 +17,8 @@ describe("a cluster that is lost", () => {
 
     after(() => cluster.stop());
 
-    it("is as its snapshot on new machines, with all of its machines lost", async () => {
-        // What this client knows of the CA and of itself is from before the loss.
+    it("is restored from its snapshot on new machines after all machines are lost", async () => {
+        // This client keeps the CA and credentials from before the loss.
         const { api } = cluster;
         await write(cluster, "before");
         const taken = await cluster.backup();
@@ -34,7 +34,7 @@ describe("a cluster that is lost", () => {
         assert.deepEqual(await dataOf(api), ["before"]);
     });
 
-    it("is left alone when the snapshot is gone, and when it is named no longer", async () => {
+    it("is unchanged when the snapshot file is deleted, and when restoreFrom is removed", async () => {
         rmSync(join(project, ".state", cluster.stack, "backups"), { recursive: true });
         await isSettled(cluster);
 
@@ -44,7 +44,7 @@ describe("a cluster that is lost", () => {
         assert.deepEqual(await dataOf(cluster.api), ["before"]);
     });
 
-    it("is left alone when the path is that of no snapshot", async () => {
+    it("refuses a restoreFrom file that is not a snapshot", async () => {
         cluster.configure({ restoreFrom: "README.md" });
 
         const output = await cluster.pulumi("preview").fails();
@@ -52,7 +52,7 @@ describe("a cluster that is lost", () => {
         assert.match(output, /restoreFrom: README\.md is not an etcd snapshot/);
     });
 
-    it("has what was written last when one control plane is left of three, with an engine that is killed", async () => {
+    it("recovers the latest write from the last of three control planes, although the engine is killed", async () => {
         const { api } = cluster;
         await loseQuorum(cluster, "control-plane-1", "control-plane-2");
         const restoreFrom = await cluster.backup();

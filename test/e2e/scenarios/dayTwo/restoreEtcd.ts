@@ -8,8 +8,8 @@ import { dataOf, lose, loseQuorum, restore, write } from "../../support/restores
 describe("external etcd that is lost", () => {
     before(() => cluster.reset({ workerNodes: 1 }));
 
-    it("is as its snapshot on new machines, with all of the cluster's machines lost", async () => {
-        // What this client knows of the CA and of itself is from before the loss.
+    it("is restored from its snapshot on new machines after all machines are lost", async () => {
+        // This client keeps the CA and credentials from before the loss.
         const { api } = cluster;
         await write(cluster, "before");
         const restoreFrom = await cluster.backup();
@@ -22,7 +22,7 @@ describe("external etcd that is lost", () => {
         assert.deepEqual(await dataOf(api), ["before"]);
     });
 
-    it("has what was written last when one member is left of three, with an engine that is killed twice", async () => {
+    it("recovers the latest write from the last of three members, although the engine is killed twice", async () => {
         const { api } = cluster;
         await loseQuorum(cluster, "etcd-1", "etcd-2");
         const restoreFrom = await cluster.backup();

@@ -5,7 +5,7 @@ import type { Settings } from "../../support/cluster";
 import { cluster } from "../../support/dayTwoCluster";
 import { restarted, restartsSaid, running } from "../../support/restarts";
 
-/** One after another, on three control planes and two workers. */
+/** Applied in sequence, starting from three control planes and two workers. */
 const edits: readonly (readonly [string, Settings])[] = [
     ["a flag of the API server", { apiServerExtraArgs: { "max-requests-inflight": "500" } }],
     ["one more worker, and labels of another", { workerNodes: 3, nodes: { "worker-1": { labels: { disk: "ssd" } } } }],
@@ -20,11 +20,11 @@ const edits: readonly (readonly [string, Settings])[] = [
     ["more control planes", { controlPlaneNodes: 3 }],
 ];
 
-describe("what npm run review says of an edit", () => {
+describe("npm run review", () => {
     before(() => cluster.reset());
 
     for (const [title, edit] of edits) {
-        it(`is what the update does, machine by machine, in that order: ${title}`, async () => {
+        it(`predicts what the update does to each machine, in order: ${title}`, async () => {
             cluster.configure(edit);
 
             const { refused, happens } = await cluster.review();
@@ -33,7 +33,7 @@ describe("what npm run review says of an edit", () => {
         });
     }
 
-    it("is what stops the update of a change that a running cluster cannot take", async () => {
+    it("reports the same refusal as the update for a change that a running cluster does not allow", async () => {
         cluster.configure({ podSubnet: "10.128.0.0/16" });
         const { refused, happens } = await cluster.review();
         assert.match(refused.join("\n"), /podSubnet: 10\.244\.0\.0\/16 cannot become 10\.128\.0\.0\/16/);
@@ -48,7 +48,7 @@ describe("what npm run review says of an edit", () => {
         assert.deepEqual(update.events.work(), []);
     });
 
-    it("is nothing when the edit is taken back, and the update does nothing", async () => {
+    it("reports nothing when the edit is reverted, and the update does nothing", async () => {
         cluster.configure({ podSubnet: undefined });
         const { steps, happens } = await cluster.review();
         assert.deepEqual([steps, happens], [[], []]);
@@ -57,7 +57,7 @@ describe("what npm run review says of an edit", () => {
     });
 });
 
-/** Updates the cluster, and asserts that this happens and nothing else. */
+/** Updates the cluster, and asserts that exactly the predicted changes happen. */
 async function isDone(happens: readonly Happening[]): Promise<void> {
     const before = await running(cluster);
     const update = cluster.start();

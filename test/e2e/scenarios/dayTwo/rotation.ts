@@ -55,7 +55,7 @@ describe("a rotation of all keys", function () {
         assert.equal(currentAccess().ca.toString().match(/BEGIN/g)?.length, 2);
     });
 
-    it("signs with them, names the older pods, and still accepts the old credentials", async () => {
+    it("signs with the new keys, lists the older pods, and still accepts the old credentials", async () => {
         await phase({ rotation: { version: 2, phase: "sign" } }, ["create-replacement control-plane-2-settle", 4000]);
 
         assert.match(

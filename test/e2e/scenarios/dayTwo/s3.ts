@@ -38,7 +38,7 @@ describe("snapshots in S3", () => {
         assert.match(await cluster.pulumi("up").fails(), /seen: .* HTTP 403 SignatureDoesNotMatch/);
     });
 
-    it("arrive encrypted, with a login that can only write", async () => {
+    it("are uploaded encrypted, with a write-only login", async () => {
         await setSecret("etcdSnapshotsLogin", writer);
         assert.match(JSON.stringify(await cluster.review()), /uploads its etcd snapshots to S3/);
 
@@ -48,7 +48,7 @@ describe("snapshots in S3", () => {
         await isSettled(cluster);
     });
 
-    it("are sent later when S3 is away, and the status tells it until then", async () => {
+    it("are uploaded after an S3 outage, and `status` reports the failure until then", async () => {
         await s3.stop();
         await cluster.onMachine(node, "systemctl start pulumi-kubeadm-etcd-snapshot");
         await waitFor("a failure", 60, () => cluster.onMachine(node, "systemctl is-failed pulumi-kubeadm-etcd-upload"));
@@ -61,7 +61,7 @@ describe("snapshots in S3", () => {
         assert.doesNotMatch((await cluster.status()).output, /upload/);
     });
 
-    it("have the counter for the drill when all machines are lost", async () => {
+    it("pass a test restore with their data after all machines are lost", async () => {
         await cluster.kubectl(["create", "configmap", "counter", "--from-literal", "number=4711"]);
         await cluster.kubectl(["create", "secret", "generic", "word", "--from-literal", "word=abc"]);
         await cluster.backup();
@@ -76,7 +76,7 @@ describe("snapshots in S3", () => {
         assert.match(found, /\n {2}nodes: control-plane-1\n[^]*\n4711$/);
     });
 
-    it("bring the cluster back, with an engine that is killed, and go on arriving", async () => {
+    it("restore the cluster although the engine is killed, and continue to be uploaded", async () => {
         const { api } = cluster;
         const before = await stored("setup");
         rmSync(join(cluster.folder, "backups"), { recursive: true });
@@ -95,7 +95,7 @@ describe("snapshots in S3", () => {
         await isSettled(cluster);
     });
 
-    it("have no secret in any output or in the plain state", async () => {
+    it("leak no secret into any output or the state's plain text", async () => {
         const seen = [...cluster.outputs, await cli("pulumi", ["stack", "export"])].join();
 
         const secrets = [writer.secretAccessKey, reader.secretAccessKey, await key()];
@@ -105,7 +105,7 @@ describe("snapshots in S3", () => {
         );
     });
 
-    it("leave nothing on the machine without the setting, and the stack keeps their key", async () => {
+    it("leave no uploader on the machine when turned off, and the stack keeps their key", async () => {
         const before = await key();
         cluster.configure({ etcdSnapshots: undefined, restoreFrom: undefined });
 
@@ -118,7 +118,7 @@ describe("snapshots in S3", () => {
         assert.equal(await key(), before);
     });
 
-    /** The newest one that was taken for this reason. */
+    /** The newest snapshot that was taken for this reason. */
     async function stored(reason: string): Promise<string | undefined> {
         return lines(await s3.mc("find", "s3/backups"))
             .filter((name) => name.includes(`-${reason}-`))

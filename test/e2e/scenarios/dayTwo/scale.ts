@@ -4,7 +4,7 @@ import { controlPlanesAre } from "../../support/nodes";
 
 const clusterSteps = ["declare", "load-balancer-haproxy"];
 
-/** With fewer than three members, etcd has no quorum for a moment when one comes or goes. */
+/** With fewer than three members, etcd briefly loses quorum when one joins or leaves. */
 const gapOfFewMembers = 20;
 
 describe("the number of control planes", () => {
@@ -18,7 +18,7 @@ describe("the number of control planes", () => {
     ];
 
     for (const { from, to, changed, ...limit } of sizes) {
-        it(`goes from ${from} to ${to} by one edit`, async () => {
+        it(`scales from ${from} to ${to} in one update`, async () => {
             const machines = changed.map((number) => `control-plane-${number}`);
 
             await change(cluster, { controlPlaneNodes: to }, { machines, clusterSteps, ...limit });

@@ -12,16 +12,16 @@ const cluster = localCluster("e2e-etcd-size", 249, {
     workerNodes: 0,
 });
 
-describe("the number of members of external etcd", () => {
+describe("the number of external etcd members", () => {
     before(() => cluster.isStarted());
 
-    it("goes from 1 to 5 by one edit", async () => {
+    it("scales from 1 to 5 in one update", async () => {
         await resize(5);
 
         await isOf(5);
     });
 
-    it("goes from 5 to 3 when the machine of one that leaves is dead", async () => {
+    it("scales from 5 to 3 when one of the removed members is dead", async () => {
         await run("docker", ["kill", cluster.container("etcd-5")]);
 
         await resize(3, 5);
@@ -29,7 +29,7 @@ describe("the number of members of external etcd", () => {
         await isOf(3);
     });
 
-    it("goes from 3 to 5 and back to 3 with an engine that is killed in each", async () => {
+    it("scales from 3 to 5 and back, although the engine is killed in each update", async () => {
         await underTraffic(cluster.api, 5, async () => {
             cluster.configure({ etcdNodes: 5 });
             await killedAt(cluster, ["create etcd-4-join", 1000]);
@@ -45,20 +45,20 @@ describe("the number of members of external etcd", () => {
         await isOf(3);
     });
 
-    it("goes from 3 to 1", async () => {
+    it("scales from 3 to 1", async () => {
         await resize(1, 3);
 
         await isOf(1);
     });
 });
 
-/** Every member and every control plane takes note, of those that come and go too. */
+/** Expects steps on every control plane and every member, including added and removed ones. */
 async function resize(to: number, most = to): Promise<void> {
     const expected = { machines: [...controlPlanes, ...names(most)], clusterSteps: ["upgrade-gate"] };
     await change(cluster, { etcdNodes: to }, expected);
 }
 
-/** Asserts that these are the members, and that each API server and later ones know them and no others. */
+/** Asserts that etcd has this many members, and that each API server and kubeadm-config list exactly those. */
 async function isOf(size: number): Promise<void> {
     await allMembersVote(cluster, names(size));
     const urls = names(size).map((name) => `https://172.31.249.3${name.slice(-1)}:2379`);
@@ -68,7 +68,7 @@ async function isOf(size: number): Promise<void> {
     }
     const template = "jsonpath={.data.ClusterConfiguration}";
     const noted = await cluster.kubectl(["-n", "kube-system", "get", "cm", "kubeadm-config", "--output", template]);
-    // kubeadm notes them for each kind of call.
+    // kubeadm lists the endpoints once per protocol.
     assert.deepEqual([...new Set(noted.match(/https:\S+:2379/g))], urls);
 }
 

@@ -78,7 +78,7 @@ describe("a cluster with ingress, storage and load balancer addresses", () => {
         await isServing();
     });
 
-    it("names and repairs deleted and edited objects of the addons", async () => {
+    it("reports and repairs deleted and edited addon objects", async () => {
         assert.deepEqual(wrong(await statusOf(cluster)), []);
         await kubectl(`${inIngress} scale deployment traefik --replicas 1`);
         await kubectl("--namespace metallb-system delete l2advertisement pulumi-kubeadm");
@@ -116,7 +116,7 @@ describe("a cluster with ingress, storage and load balancer addresses", () => {
         await isSettled(cluster);
     });
 
-    it("loses no request in a change of Traefik", async () => {
+    it("loses no request while Traefik is reconfigured", async () => {
         await losesNoRequest({ traefik: { flags: { "log.level": "INFO" } } });
 
         assert.match(await kubectl(`${inIngress} logs deployment/traefik`), /INF/);

@@ -19,7 +19,7 @@ describe("machines that boot slowly", () => {
 
     after(() => hosts.stop());
 
-    it("join in the first update, with sshd after two minutes, then the user, then a private address", async () => {
+    it("join in the first update, although sshd, the user and a private address appear minutes late", async () => {
         const update = cluster.start();
 
         const [output] = await Promise.all([

@@ -17,7 +17,7 @@ describe("npm run status", () => {
         await isHealthy();
     });
 
-    it("finds a healthy cluster healthy, over one connection to each machine", async () => {
+    it("reports a healthy cluster, using one connection per machine", async () => {
         const before = await cluster.sshConnections();
 
         const { code, stdout } = await cluster.status();
@@ -34,7 +34,7 @@ describe("npm run status", () => {
         );
     });
 
-    it("describes all of it as JSON, and as a page with a picture", async () => {
+    it("describes the cluster as JSON, and as an HTML page with a diagram", async () => {
         const status = await statusOf(cluster);
 
         const nodes = await cluster.readyNodes();
@@ -53,7 +53,7 @@ describe("npm run status", () => {
         assert.equal(statSync(page).mode & 0o777, 0o600);
     });
 
-    it("tells a kubelet that was stopped", async () => {
+    it("reports a stopped kubelet", async () => {
         await cluster.onMachine("worker-1", "systemctl stop kubelet");
         try {
             const status = await statusOf(cluster);
@@ -66,7 +66,7 @@ describe("npm run status", () => {
         await isHealthy();
     });
 
-    it("tells a manifest that was changed by hand", async () => {
+    it("reports a manifest that was changed by hand", async () => {
         const file = `${manifests}/kube-scheduler.yaml`;
         await cluster.onMachine("control-plane-2", `cp -p ${file} /root/kept.yaml; echo '# by hand' >>${file}`);
         try {
@@ -80,7 +80,7 @@ describe("npm run status", () => {
         await isHealthy();
     });
 
-    it("tells a member of etcd that is down", async () => {
+    it("reports an etcd member that is down", async () => {
         const file = `${manifests}/etcd.yaml`;
         await cluster.onMachine("control-plane-3", `mv ${file} /root/kept.yaml`);
         try {
@@ -127,7 +127,7 @@ describe("npm run status", () => {
         return assertAdviceWorks(cluster, [{ script, finding: /alarm NOSPACE/ }]);
     });
 
-    it("tells a scheduled snapshot of etcd that failed", async () => {
+    it("reports a failed scheduled etcd snapshot", async () => {
         const unit = "pulumi-kubeadm-etcd-snapshot";
         const settings = "/usr/local/lib/pulumi-kubeadm/etcd-snapshot.conf";
         await cluster.onMachine("control-plane-1", `mv ${settings} /root/kept.conf; systemctl start ${unit} || true`);
@@ -145,7 +145,7 @@ describe("npm run status", () => {
         await isHealthy();
     });
 
-    it("tells a certificate with 20 days left, and takes another number of days", async () => {
+    it("reports a certificate that expires in 20 days, unless --certificate-days is lower", async () => {
         const file = `${pki}/apiserver.crt`;
         await shortenCertificate(cluster, "control-plane-2", 21);
         try {

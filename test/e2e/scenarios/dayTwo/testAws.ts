@@ -5,7 +5,7 @@ import { StandInAccount, type TestRun } from "../../support/account/standInAccou
 import { waitFor } from "../../support/command";
 import { killTree } from "../../support/processes";
 
-describe("npm run test:aws against stand-ins leaves nothing", () => {
+describe("npm run test:aws leaves no resources in a fake account", () => {
     let account: StandInAccount;
 
     beforeEach(() => {
@@ -16,7 +16,7 @@ describe("npm run test:aws against stand-ins leaves nothing", () => {
         rmSync(account.folder, { recursive: true });
     });
 
-    it("when it runs to its end", async () => {
+    it("when it runs to completion", async () => {
         assert.equal(await account.testAws().ended, 0, account.ofRun("report.md"));
 
         const report = await leavesNothing();
@@ -28,7 +28,7 @@ describe("npm run test:aws against stand-ins leaves nothing", () => {
         assert.equal(standInLog(account.folder).filter((line) => line.startsWith("make Instance ")).length, 9);
     });
 
-    it("after Ctrl-C while the network is made", async () => {
+    it("after Ctrl-C while the network is being created", async () => {
         const { pid, ended } = await account.heldAt("make Vpc machines-network");
 
         process.kill(-pid, "SIGINT");
@@ -48,7 +48,7 @@ describe("npm run test:aws against stand-ins leaves nothing", () => {
         await leavesNothing();
     });
 
-    it("when its keeper is killed while a control plane is replaced", async () => {
+    it("when keeper.sh is killed while a control plane is replaced", async () => {
         const { ended } = await account.heldAt("end Command control-plane-1-admit");
 
         process.kill(Number(account.ofRun("keeper")), "SIGKILL");
@@ -58,7 +58,7 @@ describe("npm run test:aws against stand-ins leaves nothing", () => {
         await leavesNothing();
     });
 
-    it("when the computer goes down with an instance that no state knows", async () => {
+    it("when the computer crashes before an instance is recorded in the state", async () => {
         await goDown(await account.heldAt("make Instance machines-worker-3"));
 
         assert.equal(await account.testAws("--clean").ended, 0, account.ofRun("report.md"));
@@ -67,7 +67,7 @@ describe("npm run test:aws against stand-ins leaves nothing", () => {
         assert.match(String(account.ofRun("log").match(/^terminating .*/gm)), /^terminating machines-worker-3-\S+$/);
     });
 
-    it("when the computer goes down while the cluster is destroyed", async () => {
+    it("when the computer crashes while the cluster is being destroyed", async () => {
         await goDown(await account.heldAt("end Instance machines-control-plane-2"));
 
         assert.equal(await account.testAws("--clean").ended, 0, account.ofRun("report.md"));
@@ -89,7 +89,7 @@ describe("npm run test:aws against stand-ins leaves nothing", () => {
         assert.ok(account.left().some((each) => each.startsWith("Vpc.")));
     }
 
-    /** Gives the report. */
+    /** Returns the report. */
     async function leavesNothing(): Promise<string> {
         await waitFor("the keeper to end", Infinity, () => account.ofRun("status"));
         const report = account.ofRun("report.md");

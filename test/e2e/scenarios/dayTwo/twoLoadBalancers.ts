@@ -11,7 +11,7 @@ import { isHealthyWith } from "../../support/status";
 describe("two local load balancers", () => {
     before(() => cluster.reset());
 
-    it("take over from a single one by an edit, while the API answers the nodes", async () => {
+    it("take over from a single one in one update, while the API stays available to the nodes", async () => {
         await updated({ localLoadBalancers: 2 });
 
         assert.equal(await holderOfAddress(cluster), "load-balancer-2");

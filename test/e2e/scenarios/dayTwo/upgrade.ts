@@ -9,7 +9,7 @@ import { dataOf, snapshots, write } from "../../support/restores";
 const from = "1.36.4";
 const to = defaultKubernetes;
 
-/** When an engine is killed, in the order of the steps; once more at a worker. */
+/** The points at which the engine is killed, in step order. A tenth kill follows at a worker. */
 const moments: readonly Moment[] = [
     ["create-replacement control-plane-1-prepare", 500],
     ["create-replacement control-plane-1-drain", 1000],
@@ -46,7 +46,7 @@ describe(`an upgrade from ${from} to ${to}`, () => {
         cluster.configure({ workerNodes: 2 });
     });
 
-    it("is taken back in the middle of a drain, after which the node takes pods as before", async () => {
+    it("can be reverted during a drain, which uncordons the node", async () => {
         cluster.configure({ kubernetesVersion: to });
         await killed(cluster, ["create-replacement control-plane-1-drain", 0], firstIsCordoned);
 
@@ -57,7 +57,7 @@ describe(`an upgrade from ${from} to ${to}`, () => {
         await isSettled(cluster);
     });
 
-    it("goes on where an engine was killed, ten times, and gets over a control plane that dies in the middle", async () => {
+    it("resumes after ten engine kills, and survives a control plane that dies midway", async () => {
         cluster.configure({ kubernetesVersion: to });
         await underTraffic(cluster.api, 5, async () => {
             for (const moment of moments) {
@@ -75,7 +75,7 @@ describe(`an upgrade from ${from} to ${to}`, () => {
         await isSettled(cluster);
     }).timeout(3_600_000);
 
-    it("has brought every kubelet, component and addon to the version, and lets all nodes take pods", async () => {
+    it("has upgraded every kubelet, component and addon, and leaves no node cordoned", async () => {
         await addonsAreRolledOut(cluster);
 
         assert.deepEqual(await kubelets(), allAt(to));
@@ -90,7 +90,7 @@ describe(`an upgrade from ${from} to ${to}`, () => {
         );
     });
 
-    it("is taken back by a restore, over the cluster that lives, of the snapshot from before it", async () => {
+    it("is rolled back by restoring the pre-upgrade snapshot over the running cluster", async () => {
         await write(cluster, "after");
         const [earliest = ""] = lines(await cluster.onMachine("control-plane-1", `ls ${snapshots}/*-before-v${to}.db`));
         const restoreFrom = await cluster.backup(`control-plane-1:${earliest}`);
@@ -112,14 +112,14 @@ async function firstIsCordoned(): Promise<void> {
     );
 }
 
-/** "name version" of each node, and whether it takes no pods. */
+/** "name version" of each node, followed by "true" if it is cordoned. */
 async function kubelets(): Promise<string[]> {
     const template =
         "jsonpath={range .items[*]}{.metadata.name} {.status.nodeInfo.kubeletVersion}{.spec.unschedulable}{'\\n'}{end}";
     return lines(await cluster.kubectl(["get", "nodes", "--output", template]));
 }
 
-/** Images of the pods that come with a version of Kubernetes, each once. */
+/** The distinct images of the pods that kubeadm installs. */
 async function images(): Promise<string[]> {
     const template = "jsonpath={range .items[*]}{.spec.containers[0].image}{'\\n'}{end}";
     const selector = "k8s-app notin (network-policies,pulumi-kubeadm-metrics-server)";

@@ -13,11 +13,11 @@ const subnet = "172.31.247.0/24";
 const settings = { controlPlaneNodes: 1, workerNodes: 0, localSubnet: subnet, localApiPort: 27447 };
 const cluster = newCluster("e2e-userdata", { platform: "local", ...settings });
 
-/** Machines that join by themselves; the second one is killed in the middle of it. */
+/** Self-joining machines; the second one is killed while it joins. */
 const straight = { name: "self-1", id: "i-0aaaaaaaaaaaaaaa1", address: "172.31.247.201" };
 const killed = { name: "self-2", id: "i-0aaaaaaaaaaaaaaa2", address: "172.31.247.202" };
 
-describe("machines that join by their user data", () => {
+describe("machines that join through user data", () => {
     const aws = new FakeAws(pool.parameter, pool.group);
     let environment = "";
 
@@ -34,7 +34,7 @@ describe("machines that join by their user data", () => {
         await aws.stop();
     });
 
-    it("wait for a token when no control plane has handed one over yet", async () => {
+    it("wait until a control plane publishes a token", async () => {
         await Promise.all([straight, killed].map((machine) => boot(machine)));
 
         await waitFor("a machine to ask for its token", 120, async () =>
@@ -44,7 +44,7 @@ describe("machines that join by their user data", () => {
         assert.deepEqual(aws.values, []);
     });
 
-    it("get one that a control plane mints and puts into the parameter", async () => {
+    it("get a token that a control plane creates and stores in the SSM parameter", async () => {
         await cluster.onMachine("control-plane-1", handOverTokens(environment));
 
         const token = await waitFor("a token in the parameter", 60, () => aws.values.at(-1));
@@ -56,7 +56,7 @@ describe("machines that join by their user data", () => {
         assert.ok(minutes > 58 && minutes <= 60, `${minutes} minutes`);
     });
 
-    it("go on after a kill in the middle, and all become nodes that are Ready", async () => {
+    it("all become Ready nodes, even if killed while joining", async () => {
         await waitFor("kubeadm to join the machine", 120, async () =>
             (await onMachine(killed, "pidof kubeadm || true")) === "" ? undefined : true,
         );
@@ -80,7 +80,7 @@ describe("machines that join by their user data", () => {
         assert.deepEqual(aws.refusals, []);
     });
 
-    it("are what the pool and the instance say", async () => {
+    it("have the provider ID, labels, taints and kubelet settings of their instance and pool", async () => {
         const node = JSON.parse(await cluster.kubectl(["get", "node", straight.id, "--output", "json"])) as {
             metadata: { labels: Record<string, string> };
             spec: { providerID: string; taints: unknown };
@@ -109,18 +109,18 @@ describe("machines that join by their user data", () => {
         assert.equal(found, "");
     });
 
-    it("leave the stack as it is: an update has nothing to do", async () => {
+    it("cause no change in the next update", async () => {
         await isSettled(cluster);
     });
 
-    /** A machine as the platform makes it, without a node on it. */
+    /** Creates a local machine that is not yet a node. */
     async function make(machine: typeof straight): Promise<void> {
         aws.add({ id: machine.id, address: machine.address, allowed: "GetParameter" });
         await localMachine(machine, "create");
         await onMachine(machine, `cat >/etc/environment <<'END'\n${environment}END\n`);
     }
 
-    /** What cloud-init does with user data at the first boot. */
+    /** Runs the user data, as cloud-init does at first boot. */
     async function boot(machine: typeof straight): Promise<void> {
         const script = "/var/lib/cloud/instance/scripts/part-001";
         const data = await userDataFor(cluster);

@@ -26,7 +26,7 @@ const cluster = newCluster("e2e-virtual", {
 
 describe("a control plane on a virtual machine with Debian 13", function () {
     this.timeout(3 * slowSeconds * 1000);
-    // Each test needs what the one before has left.
+    // Each test depends on the previous one.
     this.bail(true);
     const { machine, host } = virtualHost(machines, node, "172.31.212.11", userData);
 
@@ -59,7 +59,7 @@ describe("a control plane on a virtual machine with Debian 13", function () {
         await runProbe(cluster, node);
     });
 
-    it("takes a flag of the API server", async () => {
+    it("applies a changed API server flag", async () => {
         await update({ apiServerExtraArgs: { "max-requests-inflight": "500" } });
 
         assert.match(await machine.run("pgrep --list-full kube-apiserver"), /--max-requests-inflight=500/);
@@ -75,13 +75,13 @@ describe("a control plane on a virtual machine with Debian 13", function () {
         await isSettled(cluster);
     });
 
-    it("is cleared by npm stop", async () => {
+    it("is wiped by npm stop", async () => {
         await cluster.stop();
 
         await isClear({ on: (_, script) => machine.run(script) }, 0);
     });
 
-    /** Steps on the load balancer wait by the real clock, for as long as is plenty for a real machine. */
+    /** Retries after a timeout: steps on the load balancer use the real clock, with limits sized for real machines. */
     async function update(settings: Settings, triesLeft = 2): Promise<void> {
         cluster.configure(settings);
         await machine.setClock();

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { change, isSettled } from "../../support/change";
 import { cluster } from "../../support/dayTwoCluster";
 
-describe("a worker that is taken out by its name", () => {
+describe("a worker listed in withoutNodes", () => {
     before(async () => {
         await cluster.reset({ workerNodes: 3 });
         await cluster.kubectl(["apply", "--filename", "-"], await keptPod());
@@ -13,7 +13,7 @@ describe("a worker that is taken out by its name", () => {
         await cluster.kubectl(["delete", "deployment,poddisruptionbudget", "kept", "--ignore-not-found"]);
     });
 
-    it("stays while a disruption budget keeps a pod on it, and the failure names both", async () => {
+    it("stays while a PodDisruptionBudget blocks its drain, and the error names the pod and the budget", async () => {
         cluster.configure({ withoutNodes: ["worker-1"] });
 
         const output = await cluster.start().fails();
@@ -24,7 +24,7 @@ describe("a worker that is taken out by its name", () => {
         assert.equal(await cluster.kubectl(["get", "node", "worker-1", "--output", path]), "");
     });
 
-    it("leaves with the next up when the budget allows it", async () => {
+    it("is removed by the next up once the budget allows it", async () => {
         const budget = ["poddisruptionbudget", "kept", "--type", "merge"];
         await cluster.kubectl(["patch", ...budget, "--patch", '{"spec":{"minAvailable":0}}']);
 
@@ -37,7 +37,7 @@ describe("a worker that is taken out by its name", () => {
         );
     });
 
-    it("comes back when the name is taken off the list", async () => {
+    it("is added again when its name is removed from the list", async () => {
         await change(cluster, { withoutNodes: [] }, { machines: ["worker-1"], clusterSteps: ["declare"] });
 
         await isSettled(cluster);

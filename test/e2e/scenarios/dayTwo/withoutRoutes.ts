@@ -6,17 +6,17 @@ import { run } from "../../support/command";
 import { isHealthyWith } from "../../support/status";
 
 const cluster = localCluster("e2e-unrouted", 214, { controlPlaneNodes: 1, workerNodes: 1, localSshPort: 27022 });
-/** What this computer itself sends to the machines ends here, as with Docker Desktop. */
+/** Rejects direct connections from this computer to the machines, as with Docker Desktop. */
 const rule = ["OUTPUT", "--destination", "172.31.214.0/24", "--protocol", "tcp", "--jump", "REJECT"];
 
-describe("a computer that does not reach its containers", () => {
+describe("a computer with no route to its containers", () => {
     before(() => run("iptables", ["--insert", ...rule]));
 
     after(async () => {
         await cluster.stop().finally(() => run("iptables", ["--delete", ...rule]));
     });
 
-    it("has a cluster with localSshPort, its status and its backup", async () => {
+    it("creates a cluster with localSshPort, and runs status and backup", async () => {
         await cluster.isStarted();
 
         await assert.rejects(cluster.api.get("/readyz", "https://172.31.214.5:6443"), { code: "ECONNREFUSED" });
@@ -25,7 +25,7 @@ describe("a computer that does not reach its containers", () => {
         assert.ok(statSync(await cluster.backup()).size > 0);
     });
 
-    it("replaces a worker, and the machine that it is reached over", async () => {
+    it("replaces a worker together with its jump host", async () => {
         cluster.configure({ replace: ["load-balancer", "worker-1"] });
 
         await cluster.start().succeeds();

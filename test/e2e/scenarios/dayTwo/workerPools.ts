@@ -14,7 +14,7 @@ const gpu = {
 };
 
 const runtimes = '[plugins."io.containerd.cri.v1.runtime".containerd.runtimes';
-/** A runtime of containerd beside the one that the program gives it. */
+/** A second containerd runtime, besides the default one. */
 const containerd = `
 ${runtimes}.another]
 runtime_type = "io.containerd.runc.v2"
@@ -24,10 +24,10 @@ BinaryName = "/usr/local/sbin/runc"
 SystemdCgroup = true
 `;
 
-describe("a new pool of workers, and one worker more", () => {
+describe("a new worker pool and an additional worker", () => {
     before(() => cluster.reset());
 
-    it("come without a step of any other node", async () => {
+    it("are added without a step on any other node", async () => {
         await change(
             cluster,
             { workerNodes: 3, workerPools: { gpu } },
@@ -48,7 +48,7 @@ describe("a new pool of workers, and one worker more", () => {
         assert.equal(worker, " 110 ");
     });
 
-    it("take another setting of the kubelet and a runtime of containerd, and their pods go on", async () => {
+    it("apply a changed kubelet setting and a new containerd runtime while their pods keep running", async () => {
         const workerPools = { gpu: { ...gpu, kubelet: { maxPods: 44 }, containerd } };
         const flannel = (): Promise<string> => cluster.onMachine("gpu-1", "pgrep --exact flanneld");
         const before = await flannel();
@@ -63,7 +63,7 @@ describe("a new pool of workers, and one worker more", () => {
         assert.equal(await cluster.kubectl(["get", "node", "gpu-1", "--output", path]), "44");
     });
 
-    it("have machines of their pool's size, and others when that changes", async () => {
+    it("have machines of their pool's size, which are replaced when the size changes", async () => {
         const before = await machineOf(cluster, "gpu-1");
         assert.equal(await size("gpu-1"), "1000000000 2147483648");
 
@@ -74,7 +74,7 @@ describe("a new pool of workers, and one worker more", () => {
     });
 });
 
-/** A pod of the pool that runs with a runtime, and the class that stands for this. */
+/** A RuntimeClass for the runtime, and a pod in the pool that uses it. */
 async function podOf(runtime: string): Promise<unknown> {
     const image = await cluster.imageWithShell();
     const metadata = { name: runtime };
@@ -95,7 +95,7 @@ async function podOf(runtime: string): Promise<unknown> {
     };
 }
 
-/** Billionths of a processor, and bytes of memory. */
+/** The container's limits: nano-CPUs and bytes of memory. */
 async function size(machine: string): Promise<string> {
     const format = "{{.HostConfig.NanoCpus}} {{.HostConfig.Memory}}";
     return (await run("docker", ["inspect", "--format", format, cluster.container(machine)])).trim();

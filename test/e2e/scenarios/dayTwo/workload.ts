@@ -9,7 +9,7 @@ const from = "1.36.4";
 const cluster = localCluster("e2e-workload", 213, { kubernetesVersion: from, controlPlaneNodes: 3, workerNodes: 2 });
 const untouched = ["control-plane-2", "control-plane-3", "worker-2"];
 
-describe("pods on nodes that stay", function () {
+describe("pods on nodes that remain in the cluster", function () {
     this.timeout(1_800_000);
     before(() => cluster.isStarted());
     after(() => cluster.stop());
@@ -28,7 +28,7 @@ describe("pods on nodes that stay", function () {
 });
 
 function loseNothing(title: string, settings: Settings, nodes: readonly string[] = untouched): void {
-    it(`lose no lookup and no call while ${title}`, async () => {
+    it(`see no failed DNS lookup or request while ${title}`, async () => {
         cluster.configure(settings);
 
         const failed = await underWorkload(cluster, nodes, async () => {

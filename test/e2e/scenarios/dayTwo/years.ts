@@ -35,7 +35,7 @@ describe("external etcd", () => {
     for (const year of years) {
         const member = inTurn(members, year);
 
-        it(`gets another machine for ${member}, whose machine is dead, in year ${year}`, async () => {
+        it(`replaces ${member}, whose machine is dead, in year ${year}`, async () => {
             await run("docker", ["kill", externalEtcd.container(member)]);
 
             await change(externalEtcd, { replace: [member] }, { machines: [member] });
@@ -52,13 +52,13 @@ for (const year of years) {
 
         before(() => cluster.isStarted());
 
-        it("gets a worker", async () => {
+        it("adds a worker", async () => {
             await change(cluster, { workerNodes: 2 }, { machines: ["worker-2"], clusterSteps: ["declare"] });
 
             assert.deepEqual(await cluster.readyNodes(), [...controlPlanes, "worker-1", "worker-2"]);
         });
 
-        it("goes on with an update whose engine was killed while it took that worker out", async () => {
+        it("resumes an update whose engine was killed while removing that worker", async () => {
             await underTraffic(cluster.api, 5, async () => {
                 cluster.configure({ workerNodes: 1 });
                 await killedAt(cluster, ["delete worker-2-admit", 500]);
@@ -69,13 +69,13 @@ for (const year of years) {
             assert.deepEqual(await cluster.readyNodes(), [...controlPlanes, "worker-1"]);
         });
 
-        it(`gets another machine for ${replaced}`, async () => {
+        it(`replaces ${replaced}`, async () => {
             await change(cluster, { replace: [replaced] }, { machines: [replaced] });
 
             await isHealthyWith(cluster, controlPlanes);
         });
 
-        it("tells by its status a certificate that ends soon", async () => {
+        it("reports a certificate that expires soon in `status`", async () => {
             await shortenCertificate(cluster, renewed, 21);
 
             const status = await statusOf(cluster);
@@ -87,7 +87,7 @@ for (const year of years) {
             );
         });
 
-        it("takes another flag of its API servers, and renews that certificate", async () => {
+        it("applies a changed API server flag, and renews that certificate", async () => {
             const flag = `${500 + year}`;
 
             await change(
@@ -103,7 +103,7 @@ for (const year of years) {
             await isHealthyWith(cluster, controlPlanes);
         });
 
-        it("has a snapshot of its etcd fetched", async () => {
+        it("is backed up", async () => {
             await write(cluster, `year-${year}`);
 
             snapshot = await cluster.backup();
@@ -119,7 +119,7 @@ for (const year of years) {
             await isHealthyWith(cluster, controlPlanes);
         });
 
-        it("loses all of its machines, and is as its snapshot on others", async () => {
+        it("loses all machines, and is restored from its snapshot on new ones", async () => {
             await lose(cluster, ...(await cluster.machines()));
 
             cluster.configure({ kubernetesVersion: from });
@@ -133,7 +133,7 @@ for (const year of years) {
     });
 }
 
-/** One of these, another one in the year after. */
+/** Picks a name round-robin by year. */
 function inTurn(names: readonly string[], year: number): string {
     return names[(year - 1) % names.length] ?? "";
 }
