@@ -32,7 +32,7 @@ describe("the admission of a member of external etcd", () => {
         assert.deepEqual(changesOf(node), ["member add etcd-2 --learner --peer-urls https://10.0.0.32:2380"]);
     });
 
-    it("asks all members, with a key that is in no file, output or command line", () => {
+    it("queries all members, and keeps the key out of files, output and command lines", () => {
         externalEtcd(node, ["1"]);
 
         const run = node.run(admit, values);
@@ -52,7 +52,7 @@ describe("the admission of a member of external etcd", () => {
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("takes out first what another machine of this name left", () => {
+    it("first removes the member of a previous machine with the same name", () => {
         externalEtcd(node, ["1", "2", "3"], { keys: { [ownKey]: "container-1" } });
 
         node.run(admit, values);
@@ -72,7 +72,7 @@ describe("the eviction of a member of external etcd", () => {
     ];
 
     allowed.forEach(({ title, members, unhealthy }) => {
-        it(`hands the lead over and takes it out when ${title}`, () => {
+        it(`transfers leadership and removes the member when ${title}`, () => {
             const { node, run } = evict(members, unhealthy);
 
             assert.equal(run.status, 0, run.stderr);
@@ -85,7 +85,7 @@ describe("the eviction of a member of external etcd", () => {
         });
     });
 
-    it("has nothing to take out of an etcd that it is no member of", () => {
+    it("removes nothing if the machine is not a member", () => {
         const { node, run } = evict(["1", "3"]);
 
         assert.equal(run.status, 0, run.stderr);
@@ -140,7 +140,7 @@ describe("the eviction of a member of external etcd", () => {
         });
     });
 
-    it("takes up its own turn that an interrupted run left", () => {
+    it("reuses its own lock from an interrupted run", () => {
         const { node, run } = evict(["1", "2", "3"], [], { "pulumi-kubeadm/turn": "etcd-2" });
 
         assert.equal(run.status, 0, run.stderr);

@@ -24,7 +24,7 @@ describe("etcd-init.sh", () => {
         externalEtcd(node, ["1"]);
     });
 
-    it("starts a member that is alone, and keeps in etcd how many there are to be", () => {
+    it("starts a single member, and records the desired member count in etcd", () => {
         const run = node.run(init, values);
 
         assert.equal(run.stderr, "");
@@ -49,7 +49,7 @@ describe("etcd-init.sh", () => {
         assert.deepEqual([...node.calls("systemctl"), ...changesOf(node)], []);
     });
 
-    it("refuses to make a second one, and starts nothing", () => {
+    it("refuses to create a second etcd cluster, and starts nothing", () => {
         node.stub("curl", "[[ $line == *10.0.0.33* ]]");
 
         const run = node.run(init, values);
@@ -58,7 +58,7 @@ describe("etcd-init.sh", () => {
         assert.deepEqual(node.calls("systemctl"), []);
     });
 
-    it("says etcd's own words when it is not healthy", () => {
+    it("shows etcd's log when it is not healthy", () => {
         externalEtcd(node, ["1"], { unhealthy: [1] });
         node.stub("journalctl", "echo 'invalid value many'");
 
@@ -86,7 +86,7 @@ describe("etcd-init.sh with a snapshot", () => {
         node.stub("chown");
     });
 
-    it("makes the data of its user from it before etcd starts", () => {
+    it("restores the data directory, owned by the etcd user, before etcd starts", () => {
         const run = node.run(init, restoring);
 
         assert.equal(run.stderr, "");
@@ -112,7 +112,7 @@ describe("etcd-init.sh with a snapshot", () => {
         assert.equal(node.exists("/var/lib/etcd/member/snap/db"), true);
     });
 
-    it("begins anew where an interrupted run had restored it", () => {
+    it("clears the data of an interrupted restore first", () => {
         node.write("/var/lib/pulumi-kubeadm/restore-begun");
         node.write("/var/lib/etcd/member/snap/db");
         node.stub("etcdutl", `ls '${node.path("/var/lib/etcd")}'`);
@@ -123,7 +123,7 @@ describe("etcd-init.sh with a snapshot", () => {
         assert.equal(node.read("/var/log/pulumi-kubeadm/etcd.log"), "");
     });
 
-    it("refuses another file than the one that was described, and starts nothing", () => {
+    it("refuses a snapshot with the wrong checksum, and starts nothing", () => {
         node.write(file, "something else");
 
         const run = node.run(init, restoring);

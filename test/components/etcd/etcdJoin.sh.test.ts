@@ -13,7 +13,7 @@ const record = "/var/lib/pulumi-kubeadm/etcd-member";
 const firstStart = "/etc/etcd/first-start.env";
 const data = "/var/lib/etcd/member/wal/0.wal";
 
-/** A service that runs from its second look on. */
+/** A service that is active from the second check on. */
 const starts = {
     "is-active": '[[ $(grep -c is-active "$LOG/calls") -gt 1 ]] && echo active || { echo activating; exit 3; }',
 };
@@ -27,9 +27,9 @@ describe("etcd-join.sh", () => {
         node.stub("systemctl", starts);
     });
 
-    it("starts the member that was admitted, tells it all others, and has it promoted", () => {
+    it("starts the admitted member with the full member list, and promotes it", () => {
         externalEtcd(node, ["1", "2 unstarted", "3 unstarted"]);
-        // Without this file etcd would make a cluster of its own.
+        // Without this file etcd would bootstrap a new cluster.
         node.stub("systemctl", { ...starts, "--no-block start": `[[ -e '${node.path(firstStart)}' ]]` });
 
         const run = node.run(join, values);
@@ -44,7 +44,7 @@ describe("etcd-join.sh", () => {
         assert.equal(node.read(record), "2222\n");
     });
 
-    it("starts a member with its own data again", () => {
+    it("starts an existing member with its own data", () => {
         externalEtcd(node, ["1", "2", "3"]);
         node.write(record, "2222\n");
         node.write(data);
@@ -56,7 +56,7 @@ describe("etcd-join.sh", () => {
         assert.deepEqual(node.calls("systemctl stop"), []);
     });
 
-    it("keeps the data of a member that the program did not begin", () => {
+    it("keeps etcd data that the program did not create", () => {
         externalEtcd(node, ["1", "2 unstarted", "3"]);
         node.write(data);
 
@@ -81,7 +81,7 @@ describe("etcd-join.sh", () => {
         ]);
     });
 
-    it("says so when its member was taken out", () => {
+    it("reports that the machine's member was removed", () => {
         externalEtcd(node, ["1", "3"]);
 
         const run = node.run(join, values);
@@ -90,7 +90,7 @@ describe("etcd-join.sh", () => {
         assert.deepEqual(node.calls("systemctl"), []);
     });
 
-    it("shows etcd's own words when it does not start", () => {
+    it("shows etcd's log when it does not start", () => {
         externalEtcd(node, ["1", "2 unstarted", "3"]);
         node.stub("systemctl", { "is-active": "echo activating; exit 3" });
         node.stub("journalctl", "echo 'panic: no way'");

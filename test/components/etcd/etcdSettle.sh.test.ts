@@ -53,7 +53,7 @@ describe("etcd-prepare.sh", () => {
         node = machine();
     });
 
-    it("gives the machine a user, the programs, the certificates and the unit of etcd, and starts nothing", () => {
+    it("installs etcd's user, binaries, certificates and unit, and starts nothing", () => {
         const run = prepared();
 
         assert.equal(run.status, 0, run.stderr);
@@ -74,14 +74,14 @@ describe("etcd-prepare.sh", () => {
         ]);
     });
 
-    it("records which user and programs are its own, also when it ends half-way", () => {
+    it("records that it owns the user and binaries, even if it fails halfway", () => {
         node.stub("useradd", "exit 1");
 
         assert.notEqual(prepared().status, 0);
         assert.deepEqual([node.read(record("etcd")), node.read(record("etcd-user"))], ["", ""]);
     });
 
-    it("does not take a user for its own that was there", () => {
+    it("does not claim an existing etcd user", () => {
         node.stub("getent");
 
         prepared();
@@ -91,7 +91,7 @@ describe("etcd-prepare.sh", () => {
         assert.equal(node.read(record("etcd")), `${release}\n`);
     });
 
-    it("only fetches what a member that runs will need", () => {
+    it("installs nothing on a running member", () => {
         node.write("/var/lib/pulumi-kubeadm/etcd-member", "1111\n");
 
         const run = prepared();
@@ -100,7 +100,7 @@ describe("etcd-prepare.sh", () => {
         assert.deepEqual([node.exists(unit), node.exists("/usr/local/bin/etcd")], [false, false]);
     });
 
-    it("gives a member that has never come up the unit as it is described by then, with which it tries to start", () => {
+    it("updates the unit of a member that has never come up, and restarts it", () => {
         node.write("/var/lib/pulumi-kubeadm/etcd-member", "1111\n");
         node.write(unit, "a unit with a wrong flag\n");
         node.stub("systemctl", { "is-active": "echo activating; exit 3" });
@@ -113,7 +113,7 @@ describe("etcd-prepare.sh", () => {
         assert.equal(node.calls("systemctl").at(-1), "systemctl --no-block try-restart etcd");
     });
 
-    it("leaves one that was settled before to settling, also while it does not run", () => {
+    it("leaves a previously settled member to the settle step, even if it is down", () => {
         node.write("/var/lib/pulumi-kubeadm/etcd-member", "1111\n");
         node.write("/var/lib/pulumi-kubeadm/kubernetes-version", "1.37.1\n");
         node.write(unit, "the unit before\n");
@@ -131,7 +131,7 @@ describe("etcd-prepare.sh", () => {
         { ended: "peer", expected: ["server.crt"] },
     ];
     ends.forEach(({ ended, expected }) => {
-        it(`puts certificates in place on a member that runs when those before have ended: ${ended}`, () => {
+        it(`replaces a running member's certificates only if one has expired (expired: ${ended})`, () => {
             node.write("/var/lib/pulumi-kubeadm/etcd-member", "1111\n");
             node.write(`${pki}/ca.crt`, "the CA");
             node.write(`${pki}/server.crt`, "an earlier certificate");
@@ -150,7 +150,7 @@ describe("etcd-prepare.sh", () => {
         });
     });
 
-    it("names all that is wrong with the machine before it changes anything", () => {
+    it("reports all problems of the machine before it changes anything", () => {
         node.stub("ss", { ":2379": "echo LISTEN" });
         node.stub("df", "echo Avail; echo 100MiB");
 
@@ -164,7 +164,7 @@ describe("etcd-prepare.sh", () => {
         assert.deepEqual(node.calls("useradd"), []);
     });
 
-    it("waits for a clock that is behind the computer which made the CA, and names it", () => {
+    it("waits for a clock that is behind the CA's notBefore, then reports it", () => {
         node.stub("openssl", { x509: "echo 'notBefore=Jan  1 00:00:00 2999 GMT'" });
 
         assert.match(prepared().stderr, /waited 120 s for the cluster's CA to be valid.*\n\[clock\] the clock shows/);
@@ -201,7 +201,7 @@ describe("etcd-settle.sh", () => {
         node.stub("etcd-snapshot");
     });
 
-    it("does not touch a member that is as described", () => {
+    it("does not touch a member that is up to date", () => {
         const run = settled();
 
         assert.equal(run.status, 0, run.stderr);
@@ -218,7 +218,7 @@ describe("etcd-settle.sh", () => {
         assert.deepEqual(node.calls("systemctl"), []);
     });
 
-    it("restarts it with other flags in its turn, after a snapshot", () => {
+    it("takes a snapshot and restarts the member under the lock when its flags change", () => {
         const run = settled({ ETCD_UNIT: "another unit" });
 
         assert.equal(run.status, 0, run.stderr);
@@ -229,7 +229,7 @@ describe("etcd-settle.sh", () => {
         assert.equal(node.exists(before), false);
     });
 
-    it("brings it to another release when all members are new enough for it", () => {
+    it("upgrades etcd when all members are new enough for the release", () => {
         node.write("/usr/local/lib/pulumi-kubeadm/etcd", "site/etcd-v3.6.14\n");
         node.write("/usr/local/bin/etcd", "3.6.14 etcd\n", 0o755);
 
@@ -241,7 +241,7 @@ describe("etcd-settle.sh", () => {
         assert.equal(node.calls("systemctl --no-block").length, 1);
     });
 
-    it("refuses another release while a member is too old for it", () => {
+    it("refuses to upgrade while a member is too old for the release", () => {
         node.write("/usr/local/lib/pulumi-kubeadm/etcd", "site/etcd-v3.6.8\n");
         node.write("/opt/etcd/status", "https://x, 1, 3.6.14, rest\nhttps://x, 2, 3.6.8, rest\n");
 
@@ -251,7 +251,7 @@ describe("etcd-settle.sh", () => {
         assert.deepEqual(node.calls("systemctl"), []);
     });
 
-    it("takes a snapshot before an upgrade of Kubernetes, though etcd stays", () => {
+    it("takes one snapshot before a Kubernetes upgrade, even if etcd is unchanged", () => {
         settled({ KUBERNETES_VERSION: "1.37.2" });
         settled({ KUBERNETES_VERSION: "1.37.2" });
 
@@ -259,7 +259,7 @@ describe("etcd-settle.sh", () => {
         assert.deepEqual(node.calls("systemctl"), []);
     });
 
-    it("waits while another member is away, and restarts nothing", () => {
+    it("waits while another member is unhealthy, and restarts nothing", () => {
         externalEtcd(node, ["1", "2", "3"], { unhealthy: [3] });
 
         const run = settled({ ETCD_UNIT: "another unit" });
@@ -272,7 +272,7 @@ describe("etcd-settle.sh", () => {
         assert.deepEqual(node.calls("systemctl"), []);
     });
 
-    it("restarts the only member, which nothing can stand in for", () => {
+    it("restarts the member of a single-member cluster", () => {
         externalEtcd(node, ["1"], { keys: { "pulumi-kubeadm/size": "1" } });
 
         const run = settled({ ETCD_UNIT: "another unit", ETCD_SIZE: "1" });
@@ -281,14 +281,14 @@ describe("etcd-settle.sh", () => {
         assert.deepEqual(node.calls("systemctl --no-block").length, 1);
     });
 
-    it("waits for its turn while members are there that are to leave", () => {
+    it("still takes the lock during a scale-down to one member", () => {
         const run = settled({ ETCD_UNIT: "another unit", ETCD_SIZE: "1" });
 
         assert.equal(run.status, 0, run.stderr);
         assert.deepEqual(changesOf(node), ["txn", "del pulumi-kubeadm/turn", "put pulumi-kubeadm/size 1"]);
     });
 
-    it("says how many members there are meant to be, before those leave that are not", () => {
+    it("records the desired member count before a scale-down", () => {
         const run = settled({ ETCD_SIZE: "1" });
 
         assert.equal(run.status, 0, run.stderr);
@@ -299,7 +299,7 @@ describe("etcd-settle.sh", () => {
         { restarts: 0, waited: true },
         { restarts: 5, waited: false },
     ].forEach(({ restarts, waited }) => {
-        it(`puts back what ran before when it does not become healthy, ended ${String(restarts)} times`, () => {
+        it(`rolls back when etcd is not healthy and has crashed ${String(restarts)} times`, () => {
             node.stub(
                 "systemctl",
                 `case $line in *NRestarts*) echo ${String(restarts)} ;; *restart*) grep -q another '${node.path(unit)}' && echo 10.0.0.31: >'${node.path("/opt/etcd/unhealthy")}' || : >'${node.path("/opt/etcd/unhealthy")}' ;; esac`,
@@ -321,7 +321,7 @@ describe("etcd-settle.sh", () => {
         });
     });
 
-    it("notes what its files hold, and the command that takes snapshots", () => {
+    it("records checksums of its files, including those of the snapshot command", () => {
         settled();
 
         const noted = node.read("/etc/kubernetes/pulumi-kubeadm/files.sha256");

@@ -6,7 +6,7 @@ import { scriptText } from "../../support/programScripts";
 
 const text = scriptText("etcd-snapshot.sh");
 const folder = "/var/lib/pulumi-kubeadm/etcd-snapshots";
-/** What df prints first, of a disk with 3 MiB that the kubelet wants free. */
+/** Start of a df stub for a 20 MiB disk, of which the kubelet needs 3 MiB free. */
 const twentyMebibytes = "echo Bytes; [[ $1 != --output=size ]] || { echo 20971520; exit; }";
 const certificate = "/etc/kubernetes/pki/etcd/healthcheck-client.crt";
 
@@ -21,7 +21,7 @@ describe("etcd-snapshot.sh", () => {
         keep(3);
     });
 
-    it("leaves a checked snapshot with its checksum, for root only, and prints its path", () => {
+    it("writes a verified snapshot and its checksum, readable only by root, and prints its path", () => {
         const run = snapshot("scheduled");
 
         assert.equal(run.stderr, "");
@@ -37,14 +37,14 @@ describe("etcd-snapshot.sh", () => {
         assert.equal(node.mode(`${folder}/etcd-20261121T120000Z-scheduled.db.sha256`), "600");
     });
 
-    it("asks this machine's member, with the files that it was told", () => {
+    it("connects to the local member with the configured certificate", () => {
         node.stub("etcdctl", `echo "$ETCDCTL_ENDPOINTS $ETCDCTL_CERT" >&2; exit 1`);
 
         assert.match(snapshot("manual").stderr, new RegExp(`https://127\\.0\\.0\\.1:2379 \\S*${certificate}\n$`));
         assert.deepEqual(node.calls("etcdctl"), ["etcdctl snapshot save partial"]);
     });
 
-    it("is asked for what is current, and takes none of a member without a majority", () => {
+    it("with `current`, takes no snapshot of a member without quorum", () => {
         node.stub("etcdctl", { "endpoint health": "echo 127.0.0.1:2379 is unhealthy >&2; exit 1" });
 
         const run = snapshot("manual", "current");
@@ -54,7 +54,7 @@ describe("etcd-snapshot.sh", () => {
         assert.deepEqual(files(), ["lock"]);
     });
 
-    it("keeps the newest ones, whatever they were taken for", () => {
+    it("keeps the newest snapshots, scheduled or not", () => {
         ["0800Z-scheduled", "0900Z-before-v1.37.1", "1000Z-scheduled"].forEach((name) => {
             node.write(`${folder}/etcd-20261121T${name}.db`);
             node.write(`${folder}/etcd-20261121T${name}.db.sha256`);
@@ -73,7 +73,7 @@ describe("etcd-snapshot.sh", () => {
         ]);
     });
 
-    describe("when room is short", () => {
+    describe("when disk space is low", () => {
         const names = ["0700Z-scheduled", "0800Z-before-v1.37.1", "0900Z-scheduled", "1000Z-scheduled"];
 
         beforeEach(() => {
@@ -85,7 +85,7 @@ describe("etcd-snapshot.sh", () => {
             node.write("/var/lib/etcd/member/snap/db", "x".repeat(2 * 1048576));
         });
 
-        it("removes the oldest ones of the schedule until there is enough", () => {
+        it("removes the oldest scheduled snapshots until there is enough space", () => {
             node.stub(
                 "df",
                 `${twentyMebibytes}; [[ -e etcd-20261121T0700Z-scheduled.db ]] && echo 3145728 || echo 5242880`,
@@ -100,7 +100,7 @@ describe("etcd-snapshot.sh", () => {
             ]);
         });
 
-        it("removes them before the kubelet would evict pods", () => {
+        it("removes snapshots before the kubelet would evict pods", () => {
             node.write("/var/lib/etcd/member/snap/db", "x".repeat(1048576));
             node.stub(
                 "df",
@@ -115,7 +115,7 @@ describe("etcd-snapshot.sh", () => {
             ]);
         });
 
-        it("keeps the newest one and those of other reasons, and says what is missing", () => {
+        it("keeps the newest and all unscheduled snapshots, and reports the lack of space", () => {
             node.stub("df", `${twentyMebibytes}; echo 3145728`);
 
             const run = snapshot("scheduled");
@@ -128,7 +128,7 @@ describe("etcd-snapshot.sh", () => {
             ]);
         });
 
-        it("keeps the newest one where it was not taken on the schedule", () => {
+        it("removes all scheduled snapshots if the newest is a manual one", () => {
             node.write(`${folder}/etcd-20261121T1100Z-manual.db`);
             node.stub("df", `${twentyMebibytes}; echo 3145728`);
 
@@ -142,7 +142,7 @@ describe("etcd-snapshot.sh", () => {
         }
     });
 
-    it("clears what an interrupted run left", () => {
+    it("removes the leftovers of an interrupted run", () => {
         node.write(`${folder}/partial.part`);
         node.write(`${folder}/etcd-20261121T0800Z-scheduled.db.sha256`);
 
@@ -155,7 +155,7 @@ describe("etcd-snapshot.sh", () => {
         ]);
     });
 
-    describe("fails, and leaves the older ones and no half file, when", () => {
+    describe("fails, keeps older snapshots and leaves no partial file, when", () => {
         beforeEach(() => {
             keep(1);
             node.write(`${folder}/etcd-20261121T0800Z-scheduled.db`);
@@ -243,7 +243,7 @@ describe("etcd-snapshot.sh", () => {
     }
 });
 
-/** A stub that saves a database with the hash of it behind, as etcd's snapshots have. */
+/** A stub that saves a database with its hash appended, as in etcd's snapshots. */
 function saves(data: string): string {
     const hash = createHash("sha256")
         .update(data)

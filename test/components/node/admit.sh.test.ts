@@ -30,7 +30,7 @@ describe("admit.sh", () => {
         node = fakeNode();
     });
 
-    it("admits a machine of a name that the cluster does not know", () => {
+    it("admits a machine whose name is new to the cluster", () => {
         node.stub("kubectl", { "get pods": "echo etcd-control-plane-1" });
 
         const run = node.run(admit, values);
@@ -45,7 +45,7 @@ describe("admit.sh", () => {
         ]);
     });
 
-    it("makes a token that joins nodes, and ends by itself", () => {
+    it("creates a bootstrap token that expires", () => {
         const before = Date.now();
 
         node.run(admitWithoutEtcd, { ...values, HAS_ETCD: false });
@@ -85,7 +85,7 @@ describe("admit.sh", () => {
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("gives a machine another token that is a Node already and not yet in full standing", () => {
+    it("issues a new token on update if the Node exists but has no machine annotation yet", () => {
         node.stub("kubectl", {
             [name]: "echo control-plane-2",
             [ready]: "echo True",
@@ -103,7 +103,7 @@ describe("admit.sh", () => {
         ]);
     });
 
-    it("gives a node no other token", () => {
+    it("issues no new token on update if the node has joined", () => {
         node.stub("kubectl", { [machine]: "echo container-2", [name]: "echo control-plane-2" });
 
         const run = node.run(admit, values, "update");
@@ -112,7 +112,7 @@ describe("admit.sh", () => {
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("clears the Node and the etcd member that an earlier machine of this name left", () => {
+    it("removes the Node and etcd member of a previous machine with the same name", () => {
         node.stub("kubectl", {
             [machine]: "echo container-1",
             [name]: "echo control-plane-2",
@@ -129,14 +129,14 @@ describe("admit.sh", () => {
             `--namespace kube-system exec etcd-control-plane-3 -- etcdctl ${etcdFlags} member remove 2222`,
             "apply --server-side --field-manager pulumi-kubeadm --validate=false --filename -",
         ]);
-        // In its pod etcdctl would be asked for, though nobody answers.
+        // Otherwise the stale pod could be picked to run etcdctl.
         assert.equal(
             node.calls("kubectl").filter((line) => line.includes(" delete pod etcd-control-plane-2 ")).length,
             1,
         );
     });
 
-    it("asks etcd through a member that answers, if there is one", () => {
+    it("prefers a Ready etcd pod to run etcdctl", () => {
         node.stub("kubectl", {
             "get pods": "echo etcd-control-plane-1 False; echo etcd-control-plane-3 True",
             "member list": memberList,
@@ -147,7 +147,7 @@ describe("admit.sh", () => {
         assert.match(changesOf(node)[0] ?? "", /exec etcd-control-plane-3 -- .* member remove 2222$/);
     });
 
-    it("waits for an answer of etcd about an earlier machine, and names what it saw instead", () => {
+    it("waits for etcd's member list, then reports the last error", () => {
         node.stub("kubectl", {
             "get pods": "echo etcd-control-plane-1",
             "member list": "echo 'pods etcd-control-plane-1 not found' >&2; exit 1",
@@ -163,7 +163,7 @@ describe("admit.sh", () => {
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("clears an etcd member whose Node is gone", () => {
+    it("removes an etcd member whose Node is gone", () => {
         node.stub("kubectl", { "get pods": "echo etcd-control-plane-1", "member list": memberList });
 
         node.run(admit, values);
@@ -171,7 +171,7 @@ describe("admit.sh", () => {
         assert.match(changesOf(node)[0] ?? "", /member remove 2222$/);
     });
 
-    it("asks etcd nothing about a worker", () => {
+    it("does not query etcd for a worker", () => {
         node.stub("kubectl", { [name]: "echo worker-1", [ready]: "echo False" });
 
         node.run(admitWithoutEtcd, { ...values, NODE: "worker-1", PLACE: "worker-1", HAS_ETCD: false });
@@ -202,7 +202,7 @@ describe("admit.sh", () => {
     ];
 
     unread.forEach(({ title, field, seen }) => {
-        it(`clears and admits nothing while the cluster does not say ${title}`, () => {
+        it(`changes nothing if it cannot read ${title}`, () => {
             node.stub("kubectl", { [name]: "echo worker-1", [field]: "exit 1" });
 
             const run = node.run(admitWithoutEtcd, { ...values, NODE: "worker-1", PLACE: "worker-1", HAS_ETCD: false });
@@ -213,7 +213,7 @@ describe("admit.sh", () => {
         });
     });
 
-    it("waits until the earlier machine no longer counts as Ready", () => {
+    it("waits until the previous machine's Node is no longer Ready", () => {
         node.stub("kubectl", {
             [name]: "echo worker-1",
             [ready]: `[[ $(grep -c ${quoted(ready)} "$LOG/calls") -lt 2 ]] && echo True || echo Unknown`,
@@ -225,7 +225,7 @@ describe("admit.sh", () => {
         assert.equal(changesOf(node)[0], "delete node worker-1");
     });
 
-    it("refuses a machine while another of its name is Ready", () => {
+    it("refuses a machine while a Node with the same name is Ready", () => {
         node.stub("kubectl", { [name]: "echo control-plane-2", [ready]: "echo True" });
 
         const run = node.run(admit, values);
@@ -235,7 +235,7 @@ describe("admit.sh", () => {
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("does not admit a control plane while a member of etcd is lost", () => {
+    it("does not admit a control plane while an etcd member is down", () => {
         node.stub("kubectl", {
             "get pods": "echo etcd-control-plane-1",
             "member list":
@@ -285,7 +285,7 @@ describe("admit.sh", () => {
         });
     });
 
-    it("waits for a joining control plane that the user named", () => {
+    it("waits for a joining control plane with a custom name", () => {
         node.stub("kubectl", {
             "get pods": "echo etcd-a",
             "get secrets": "echo c.test",
@@ -308,13 +308,13 @@ describe("admit.sh", () => {
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("lets workers join whenever they want", () => {
+    it("admits workers without taking the pool lock", () => {
         node.run(admitWithoutEtcd, { ...values, HAS_ETCD: false });
 
         assert.deepEqual(node.calls("flock"), ["flock --nonblock 9"]);
     });
 
-    it("says what is wrong when no API server answers", () => {
+    it("reports the error when no API server answers", () => {
         node.stub("kubectl", "echo connection refused; exit 1");
 
         const run = node.run(admit, values);
@@ -329,7 +329,7 @@ describe("admit.sh", () => {
         );
     });
 
-    it("revokes the token of a machine that never joined when it goes", () => {
+    it("revokes the token when a machine that never joined is deleted", () => {
         node.stub("kubectl", { "data.controlPlaneNodes": "echo 3", "get pods": "echo etcd-control-plane-1" });
 
         const run = node.run(admit, values, "delete");
@@ -354,7 +354,7 @@ const memberList = `cat <<'LIST'
 LIST
 `;
 
-/** What kubectl was told to change, without its constant flags and with the machine's own paths. */
+/** The mutating kubectl calls, without their constant flags and the fake node's path prefix. */
 function changesOf(node: FakeNode): string[] {
     return node
         .calls("kubectl")

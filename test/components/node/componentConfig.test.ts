@@ -33,7 +33,7 @@ describe("kubeletConfiguration", () => {
 });
 
 describe("kubeProxyConfiguration", () => {
-    it("names the mode and takes settings", () => {
+    it("sets the mode and merges settings", () => {
         assert.deepEqual(parse(kubeProxyConfiguration("nftables", { conntrack: { maxPerCore: 0 } })), {
             apiVersion: "kubeproxy.config.k8s.io/v1alpha1",
             kind: "KubeProxyConfiguration",

@@ -43,7 +43,7 @@ describe("drain.sh", () => {
     ];
 
     cases.forEach(({ title, reports, expected }) => {
-        it(`${expected.length === 0 ? "leaves a node alone" : "empties a node"} that ${title}`, () => {
+        it(`${expected.length === 0 ? "leaves a node alone" : "empties a node"} if it ${title}`, () => {
             cluster(reports);
 
             const run = node.run(drain, values, "create");
@@ -54,7 +54,7 @@ describe("drain.sh", () => {
         });
     });
 
-    it("lets a node take pods again that was emptied for a change that was taken back", () => {
+    it("uncordons a node that was drained for a reverted change", () => {
         cluster("v1.37.1 containerd://2.3.7", {
             "annotations.pulumi-kubeadm/drained}": "echo 1.38.0-containerd-2.3.7",
         });
@@ -63,7 +63,7 @@ describe("drain.sh", () => {
         assert.deepEqual(changes(), takesPodsAgain);
     });
 
-    it("lets the node take pods again when the drain does not end", () => {
+    it("uncordons the node when the drain times out", () => {
         cluster(olderMinor, { " drain ": "echo 'cannot evict pod db-0' >&2; exit 1" });
 
         const run = node.run(drain, values, "create");
@@ -74,14 +74,14 @@ describe("drain.sh", () => {
         assert.deepEqual(changes(), [...drained, ...drained.slice(2), ...takesPodsAgain]);
     });
 
-    it("leaves the cordon of somebody else when the drain does not end", () => {
+    it("keeps someone else's cordon when the drain times out", () => {
         cluster(olderMinor, { " drain ": "exit 1", [cordon]: "echo worker-1true" });
 
         assert.equal(node.run(drain, values, "create").status, 97);
         assert.deepEqual(changes(), [...drained.slice(1), ...drained.slice(2)]);
     });
 
-    it("waits until fewer of its pool are away for the same change than may be", () => {
+    it("waits until fewer than maxUnavailable nodes of its pool are drained for the same change", () => {
         cluster(olderMinor, { [nodes]: `(($(grep -c '${nodes}' "$LOG/calls") > 1)) || echo 'worker-2 ${reason}'` });
 
         const run = node.run(drain, values, "create");
@@ -90,7 +90,7 @@ describe("drain.sh", () => {
         assert.deepEqual(changes(), drained);
     });
 
-    it("says who is away when its turn does not come", () => {
+    it("lists the drained nodes when the wait for maxUnavailable times out", () => {
         cluster(olderMinor, away(`worker-2 ${reason}`, `worker-3-abc ${reason}`));
 
         const run = node.run(drain, values, "create");
@@ -100,7 +100,7 @@ describe("drain.sh", () => {
         assert.deepEqual(changes(), []);
     });
 
-    it("waits for no node of another pool, none that is away for something else, and not for itself", () => {
+    it("does not wait for itself, for other pools, or for nodes drained for another reason", () => {
         const others = ["worker-2 leaving", "worker-3 1.36.4-containerd-2.3.7", `gpu-1 ${reason}`, "worker-4 "];
         cluster(olderMinor, away(`worker-1 ${reason}`, ...others));
 
@@ -108,7 +108,7 @@ describe("drain.sh", () => {
         assert.deepEqual(changes(), drained);
     });
 
-    it("finds the pool of nodes that the user named", () => {
+    it("finds the pool of nodes with custom names", () => {
         cluster(olderMinor, {
             ...away(`db-a ${reason}`, `worker-9 ${reason}`),
             "maxUnavailable-worker": "echo '1/worker-1 worker-2 gpu-1/db-a=worker-2 worker-9=gpu-1'",
@@ -117,21 +117,21 @@ describe("drain.sh", () => {
         assert.match(node.run(drain, values, "create").stderr, /has reached maxUnavailable: db-a\n/);
     });
 
-    it("waits for none that is to leave when the others are changed", () => {
+    it("does not wait for a node that is due to be removed", () => {
         cluster(olderMinor, { ...away(`worker-2 ${reason}`), "maxUnavailable-worker": "echo '1/worker-1 worker-3'" });
 
         assert.equal(node.run(drain, values, "create").stderr, "");
         assert.deepEqual(changes(), drained);
     });
 
-    it("waits for nobody in a pool that the cluster does not declare", () => {
+    it("does not wait in a pool that has no recorded maxUnavailable", () => {
         cluster(olderMinor, { ...away(`worker-2 ${reason}`), "maxUnavailable-worker": "echo '/worker-1 worker-2'" });
 
         assert.equal(node.run(drain, values, "create").stderr, "");
         assert.deepEqual(changes(), drained);
     });
 
-    it("fails, and does not take a node for one that is as described, when the cluster does not answer", () => {
+    it("fails rather than assume that the node is up to date when it cannot read the Node", () => {
         node.stub("kubectl", { readyz: "", "get node ": "exit 1" });
 
         assert.equal(node.run(drain, values, "create").status, 97);

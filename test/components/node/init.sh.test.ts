@@ -34,7 +34,7 @@ describe("init.sh", () => {
         node.write(begun);
     });
 
-    it("does not reset a node that the program did not begin", () => {
+    it("does not reset a node that the program did not create", () => {
         node = fakeNode();
         node.write("/var/lib/etcd/member/snap/db");
 
@@ -45,7 +45,7 @@ describe("init.sh", () => {
         assert.deepEqual([node.exists("/var/lib/etcd/member/snap/db"), node.exists(begun)], [true, false]);
     });
 
-    it("forgets that it began the node once that is a member", () => {
+    it("removes the node-begun marker once the node is a member", () => {
         assert.equal(node.run(init, values).status, 0);
 
         assert.equal(node.exists(begun), false);
@@ -69,7 +69,7 @@ describe("init.sh", () => {
         assert.equal(node.mode("/etc/kubernetes/pulumi-kubeadm/member"), "600");
     });
 
-    it("keeps kubeadm off the machine's proxy for what is in the cluster", () => {
+    it("makes kubeadm bypass the machine's proxy for cluster addresses", () => {
         const proxy = "export https_proxy=http://proxy.example:3128 no_proxy=localhost NO_PROXY=";
         node.stub("kubeadm", "[[ $no_proxy == localhost,api.example.com ]]");
 
@@ -78,7 +78,7 @@ describe("init.sh", () => {
         assert.deepEqual([run.status, run.stderr], [0, ""]);
     });
 
-    it("marks the node with the identity of its machine", () => {
+    it("annotates the Node with its machine ID", () => {
         node.run(init, values);
 
         const [mark = ""] = node.calls("kubectl");
@@ -88,7 +88,7 @@ describe("init.sh", () => {
         );
     });
 
-    it("marks the configuration in the cluster with what all control planes have in common", () => {
+    it("annotates kubeadm-config with a hash of the configuration that all control planes share", () => {
         node.run(init, { ...values, KUBE_PROXY_MODE: "iptables" });
 
         const common = `${kubeProxyConfiguration("iptables", {})}\n`;
@@ -101,7 +101,7 @@ describe("init.sh", () => {
         );
     });
 
-    it("takes away the credential that cannot be revoked", () => {
+    it("deletes super-admin.conf, which cannot be revoked", () => {
         node.stub("kubeadm", `echo kubeconfig >'${node.path("/etc/kubernetes/super-admin.conf")}'`);
 
         node.run(init, values);
@@ -119,7 +119,7 @@ describe("init.sh", () => {
         assert.equal(node.calls("k").length, before);
     });
 
-    it("resets what an interrupted run left, and puts the PKI back before kubeadm runs", () => {
+    it("resets the node after an interrupted run, and restores the PKI before kubeadm init", () => {
         node.write("/etc/kubernetes/manifests/kube-apiserver.yaml");
         node.write("/etc/kubernetes/pulumi-kubeadm/patches/old.yaml");
         node.stub("kubeadm", {
@@ -139,7 +139,7 @@ describe("init.sh", () => {
         assert.equal(node.exists("/etc/kubernetes/pulumi-kubeadm/patches/old.yaml"), false);
     });
 
-    it("refuses to make a second cluster, and leaves the machine as it is", () => {
+    it("refuses to create a second cluster, and leaves the machine unchanged", () => {
         node.stub("curl");
 
         const run = node.run(init, values);
@@ -175,7 +175,7 @@ describe("init.sh", () => {
         assert.doesNotMatch(shown, /the key/);
     });
 
-    it("says what the API server answered when the node cannot be marked", () => {
+    it("reports the API server's error when the Node cannot be annotated", () => {
         node.stub("kubectl", "echo Unauthorized; exit 1");
 
         const run = node.run(init, values);
@@ -197,7 +197,7 @@ describe("init.sh with a snapshot", () => {
         node.stub("etcdutl");
     });
 
-    it("makes etcd's data from it before kubeadm runs, and forgets the machines that it knows", () => {
+    it("restores etcd's data before kubeadm runs, and deletes the snapshot's stale Nodes", () => {
         const run = node.run(init, restoring);
 
         assert.equal(run.stderr, "");
@@ -227,7 +227,7 @@ describe("init.sh with a snapshot", () => {
         assert.equal(node.exists(file), false);
     });
 
-    it("leaves the data to external etcd, and forgets the machines that they know", () => {
+    it("restores no data with external etcd, but deletes the stale Nodes", () => {
         const run = node.run(init, { ...restoring, HAS_ETCD: false });
 
         assert.equal(run.status, 0, run.stderr);
@@ -236,7 +236,7 @@ describe("init.sh with a snapshot", () => {
         assert.equal(node.calls("kubectl").filter((line) => line.includes(" delete nodes ")).length, 1);
     });
 
-    it("begins anew where an interrupted run had restored it", () => {
+    it("clears the data of an interrupted restore first", () => {
         node.write(begun);
         node.write("/var/lib/etcd/member/snap/db");
         node.stub("etcdutl", `ls '${node.path("/var/lib")}'`);
@@ -247,7 +247,7 @@ describe("init.sh with a snapshot", () => {
         assert.equal(node.read("/var/log/pulumi-kubeadm/init.log"), "pulumi-kubeadm\n");
     });
 
-    it("does nothing on a machine that it has initialized, where the snapshot is gone", () => {
+    it("does nothing on a second run, when the snapshot is already deleted", () => {
         node.run(init, restoring);
 
         const run = node.run(init, restoring);
@@ -255,7 +255,7 @@ describe("init.sh with a snapshot", () => {
         assert.equal(run.stdout, "control-plane-1: already initialized\n");
     });
 
-    it("refuses another file than the one that was described", () => {
+    it("refuses a snapshot with the wrong checksum", () => {
         node.write(file, "something else");
 
         const run = node.run(init, restoring);
@@ -265,7 +265,7 @@ describe("init.sh with a snapshot", () => {
         assert.deepEqual(node.calls("kubeadm"), []);
     });
 
-    it("says what etcdutl said", () => {
+    it("reports etcdutl's error", () => {
         node.stub("etcdutl", "echo 'Error: expected sha256'; exit 1");
 
         const run = node.run(init, restoring);
@@ -274,7 +274,7 @@ describe("init.sh with a snapshot", () => {
         assert.deepEqual(node.calls("kubeadm"), []);
     });
 
-    it("says why the machines could not be forgotten", () => {
+    it("reports why the stale Nodes could not be deleted", () => {
         node.stub("kubectl", { "delete nodes": "echo Unauthorized; exit 1" });
 
         const run = node.run(init, restoring);

@@ -31,7 +31,7 @@ describe("join.sh", () => {
         node.write(begun);
     });
 
-    it("does not reset a node that the program did not begin", () => {
+    it("does not reset a node that the program did not create", () => {
         node = fakeNode();
         node.write("/var/lib/etcd/member/snap/db");
 
@@ -42,7 +42,7 @@ describe("join.sh", () => {
         assert.deepEqual([node.exists("/var/lib/etcd/member/snap/db"), node.exists(begun)], [true, false]);
     });
 
-    it("forgets that it began the node once that is a member", () => {
+    it("removes the node-begun marker once the node is a member", () => {
         assert.equal(node.run(join, values).status, 0);
 
         assert.equal(node.exists(begun), false);
@@ -60,7 +60,7 @@ describe("join.sh", () => {
         assert.equal(node.exists("/etc/kubernetes/pulumi-kubeadm/member"), true);
     });
 
-    it("starts the kubelet of a control plane anew as soon as its API server is ready", () => {
+    it("restarts the kubelet of a control plane as soon as its API server is ready", () => {
         node.stub("curl", "exit 0");
 
         const run = node.run(join, values);
@@ -69,7 +69,7 @@ describe("join.sh", () => {
         assert.deepEqual(node.calls("systemctl"), ["systemctl restart kubelet"]);
     });
 
-    it("has a worker ask no proxy of the machine for the endpoint", () => {
+    it("bypasses the machine's proxy on a worker", () => {
         node.stub("kubeadm", '[[ $NO_PROXY == "*" && $no_proxy == "*" ]]');
 
         assert.equal(node.run(programScript("join", "proxy"), withoutDirect).status, 0);
@@ -102,7 +102,7 @@ describe("join.sh", () => {
         assert.equal(node.calls("kubeadm").length, before);
     });
 
-    it("starts anew on a member that was evicted", () => {
+    it("resets and rejoins a member that was evicted", () => {
         node.run(join, values);
         leaveHalfOfAJoin();
         node.stub("kubectl", { [ownNode]: "echo 'Warning: use another version' >&2" });
@@ -117,7 +117,7 @@ describe("join.sh", () => {
         assert.equal(node.exists("/etc/kubernetes/pulumi-kubeadm/member"), true);
     });
 
-    it("does not take a silent cluster for one that evicted it", () => {
+    it("does not mistake an unreachable cluster for an eviction", () => {
         node.run(join, values);
         node.stub("kubectl", "echo connection refused >&2; exit 1");
 
@@ -130,7 +130,7 @@ describe("join.sh", () => {
         assert.equal(node.calls("kubeadm").length, 1);
     });
 
-    it("hands the token to kubeadm alone: it is on no disk and in no command line", () => {
+    it("passes the token to kubeadm, and keeps it out of files, output and command lines", () => {
         const run = node.run(join, values);
 
         assert.match(node.inputs(), new RegExp(token.replace(".", "\\.")));
@@ -141,7 +141,7 @@ describe("join.sh", () => {
         assert.doesNotMatch([run.stdout, run.stderr, ...node.calls()].join("\n"), /0123456789abcdef/);
     });
 
-    it("resets what an interrupted run left, and puts the PKI back before it joins", () => {
+    it("resets the node after an interrupted run, and restores the PKI before it joins", () => {
         leaveHalfOfAJoin();
 
         const run = node.run(join, values);
@@ -155,7 +155,7 @@ describe("join.sh", () => {
         assert.equal(node.exists("/var/lib/etcd/member/snap/db"), false);
     });
 
-    it("resets a worker whose kubelet did not come up: all that its join left is the CA and the kubelet's configuration", () => {
+    it("resets a worker whose failed join left only the CA and the kubelet's configuration", () => {
         node.stub("kubeadm", { join: joinOfAWorker(), reset: `rm '${node.path(kubeletConfig)}' '${node.path(ca)}'` });
 
         assert.match(node.run(join, worker).stderr, /cause: {3}the kubelet does not run\n/);
@@ -168,7 +168,7 @@ describe("join.sh", () => {
         );
     });
 
-    it("takes away the pods' bridge and what tells the podCIDR before: the node gets another one", () => {
+    it("deletes the pod bridge and flannel's subnet file, since the node gets a new podCIDR", () => {
         leaveHalfOfAJoin();
         node.write("/run/flannel/subnet.env", "FLANNEL_SUBNET=10.244.1.1/24");
         ["cni0", "flannel.1", "eth0"].forEach((name) => {
@@ -190,7 +190,7 @@ describe("join.sh", () => {
         assert.equal(node.exists("/run/flannel"), false);
     });
 
-    it("takes out the etcd member that a half-done join added, for kubeadm's reset does not", () => {
+    it("removes the etcd member of an interrupted join, which kubeadm reset does not", () => {
         leaveHalfOfAJoin();
         node.write("/etc/kubernetes/admin.conf", "a kubeconfig");
         node.stub("kubectl", {
@@ -227,7 +227,7 @@ describe("join.sh", () => {
         });
     });
 
-    it("ends the kubelet of a control plane and deletes its Node, beside which kubeadm joins none while it is Ready", () => {
+    it("stops a control plane's kubelet and deletes its Node, since a Ready Node blocks kubeadm join", () => {
         leaveHalfOfAJoin();
         node.write("/etc/kubernetes/admin.conf", "a kubeconfig");
 
@@ -248,7 +248,7 @@ describe("join.sh", () => {
         );
     });
 
-    it("waits on a worker, whose kubelet may not delete its Node, until that is no longer Ready", () => {
+    it("waits until a worker's old Node is NotReady, since its kubelet may not delete it", () => {
         node.write("/etc/kubernetes/kubelet.conf", "a kubeconfig");
         node.stub("kubectl", {
             [ownNode]: '[[ $(grep -c "get node" "$LOG/calls") == 2 ]] && echo Unknown || echo True',
@@ -266,7 +266,7 @@ describe("join.sh", () => {
         );
     });
 
-    it("joins a worker anew also where the cluster does not say what it sees", () => {
+    it("rejoins a worker even if its Node's status cannot be read", () => {
         node.write("/etc/kubernetes/kubelet.conf", "a kubeconfig");
         node.stub("kubectl", "echo refused >&2; exit 1");
 
@@ -276,7 +276,7 @@ describe("join.sh", () => {
         assert.match(run.stderr, /waited 120 s for its Node to be NotReady; last seen: refused\n/);
     });
 
-    it("says so when the reset fails, and does not join", () => {
+    it("reports a failed reset, and does not join", () => {
         leaveHalfOfAJoin();
         node.stub("kubeadm", { reset: "echo error: containerd is away; exit 1" });
 
@@ -297,7 +297,7 @@ describe("join.sh", () => {
         assert.equal(node.calls("pidof").length, 3);
     });
 
-    it("starts none beside a kubeadm that hangs", () => {
+    it("does not start kubeadm while an earlier one hangs", () => {
         node.stub("pidof", "echo 4711");
 
         const run = node.run(join, values);
@@ -308,13 +308,13 @@ describe("join.sh", () => {
         assert.deepEqual(node.calls("kubeadm"), []);
     });
 
-    it("keeps its log from other users of the machine", () => {
+    it("makes its log readable only by its owner", () => {
         node.run(join, values);
 
         assert.equal(node.mode("/var/log/pulumi-kubeadm/join.log"), "600");
     });
 
-    /** It refuses to run over the CA that it has written. */
+    /** A kubeadm join stub that fails at the kubelet check, or in preflight if ca.crt is left from an earlier run. */
     function joinOfAWorker(): string {
         const [caFile, configFile] = [node.path(ca), node.path(kubeletConfig)];
         return `[[ ! -e '${caFile}' ]] || { echo '[ERROR FileAvailable--etc-kubernetes-pki-ca.crt]'; exit 1; }

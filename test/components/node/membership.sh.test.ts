@@ -26,7 +26,7 @@ describe("membership.sh", () => {
         node = fakeNode();
     });
 
-    it("marks, labels and taints the node, waits until it is Ready, and revokes its token", () => {
+    it("annotates, labels and taints the node, waits until it is Ready, and revokes its token", () => {
         cluster();
 
         const run = node.run(membership, values);
@@ -43,14 +43,14 @@ describe("membership.sh", () => {
         ]);
     });
 
-    it("asks nothing of a node when only the way to the cluster is another one", () => {
+    it("does not call kubectl on update, when only the connection has changed", () => {
         const run = node.run(membership, values, "update");
 
         assert.equal(run.status, 0, run.stderr);
         assert.deepEqual(node.calls("kubectl"), []);
     });
 
-    it("removes labels and taints of an earlier run that are no longer described", () => {
+    it("removes labels and taints of an earlier run that are no longer configured", () => {
         cluster(
             nodeWith({
                 labels: "disk=hdd rack=7",
@@ -70,7 +70,7 @@ describe("membership.sh", () => {
         );
     });
 
-    it("removes all that it set when nothing is described", () => {
+    it("removes all its labels and taints when none are configured", () => {
         cluster(nodeWith({ labels: "rack=7", taints: "spot:NoExecute", present: "spot:NoExecute" }));
 
         node.run(membership, { ...values, LABELS: [], TAINTS: [] });
@@ -94,7 +94,7 @@ describe("membership.sh", () => {
         );
     });
 
-    it("sets labels and taints again that somebody may have removed, and no record that is there", () => {
+    it("reapplies labels and taints, but not annotations that are up to date", () => {
         cluster(nodeWith({ labels: "disk=ssd zone=", taints: "dedicated=db:NoExecute", machine: "container-1" }));
 
         node.run(membership, values);
@@ -105,7 +105,7 @@ describe("membership.sh", () => {
         ]);
     });
 
-    it("does not take a warning for a record", () => {
+    it("ignores kubectl warnings when it reads the annotations", () => {
         cluster({ [records]: "echo 'Warning: a|b=c' >&2; printf 'worker-1|rack=7|||container-1'" });
 
         node.run(membership, { ...values, LABELS: [], TAINTS: [] });
@@ -143,7 +143,7 @@ describe("membership.sh", () => {
         assert.match(run.stderr, /cause: {3}the network plugin is not ready; check the CNI pods on the node\n/);
     });
 
-    it("explains a node whose kubelet is silent", () => {
+    it("explains a node whose kubelet has stopped posting status", () => {
         cluster({ [ready]: "echo 'Unknown Kubelet stopped posting node status.'" });
 
         assert.match(
@@ -152,7 +152,7 @@ describe("membership.sh", () => {
         );
     });
 
-    it("takes a node that waits only for the network plugin that the user brings", () => {
+    it("accepts a node that only lacks the user's own CNI plugin", () => {
         cluster({ [ready]: "echo 'False container runtime network not ready: cni plugin not initialized'" });
 
         assert.equal(node.run(membership, { ...values, CNI: "none" }).status, 0);
@@ -172,7 +172,7 @@ describe("membership.sh", () => {
     ];
 
     outdated.forEach(({ title, reports, seen }) => {
-        it(`does not take a node for Ready while ${title}`, () => {
+        it(`does not treat a node as Ready while ${title}`, () => {
             cluster({ [versions]: `printf '${reports}'`, [drained]: "printf true" });
 
             const run = node.run(membership, values);
@@ -186,13 +186,13 @@ describe("membership.sh", () => {
         });
     });
 
-    it("takes a containerd whose version begins with a v", () => {
+    it("accepts a containerd version that begins with a v", () => {
         cluster({ [versions]: "printf 'v1.37.1 containerd://v2.3.7'" });
 
         assert.equal(node.run(membership, values).status, 0);
     });
 
-    it("lets a node that it has drained take pods again, when it is Ready", () => {
+    it("uncordons a node that the program drained, once it is Ready", () => {
         cluster({ [drained]: "printf true" });
 
         const run = node.run(membership, values);
@@ -216,7 +216,7 @@ describe("membership.sh", () => {
         );
     });
 
-    it("says that the kubelet never registered", () => {
+    it("reports that the kubelet never registered", () => {
         cluster({ [records]: "" });
 
         const run = node.run(membership, values);
@@ -234,7 +234,7 @@ describe("membership.sh", () => {
         assert.match(node.inputs(), /the kubeconfig/);
     });
 
-    /** A cluster with this Node, Ready unless said otherwise. */
+    /** Stubs a cluster with this Node, which is Ready by default. */
     function cluster(answers: Record<string, string> = {}): void {
         node.stub("kubectl", {
             ...nodeWith({}),
@@ -244,7 +244,7 @@ describe("membership.sh", () => {
         });
     }
 
-    /** The answer about a Node: what the last run has recorded, and the taints that are present. */
+    /** Stubs the Node query: the annotations from the last run, and the current taints. */
     function nodeWith({ labels = "", taints = "", present = "", machine = "" }): Record<string, string> {
         return { [records]: `printf 'worker-1|${labels}|${taints}|${present} |${machine}'` };
     }

@@ -47,7 +47,7 @@ const values = {
 
 const client = "/etc/kubernetes/pki/apiserver-etcd-client.crt";
 
-/** Or systemd would turn on what fstab no longer has. */
+/** Otherwise systemd would activate swap that is no longer in fstab. */
 const maskSwap = "systemctl mask --quiet swap.target";
 
 describe("prepare.sh", () => {
@@ -57,7 +57,7 @@ describe("prepare.sh", () => {
         node = newMachine();
     });
 
-    describe("on a machine that is fit and new", () => {
+    describe("on a new machine that meets the requirements", () => {
         let prepared: FakeNode;
         let run: Run;
 
@@ -86,18 +86,18 @@ describe("prepare.sh", () => {
             ]);
         });
 
-        it("gives the kernel what Kubernetes needs, also after a restart", () => {
+        it("loads kernel modules and sets sysctls, persistently", () => {
             assert.equal(prepared.read("/etc/modules-load.d/kubernetes.conf"), "overlay\nbr_netfilter\nnf_conntrack\n");
             assert.deepEqual(prepared.calls("modprobe"), ["modprobe --quiet --all overlay br_netfilter nf_conntrack"]);
             assert.match(prepared.read("/etc/sysctl.d/90-kubernetes.conf"), /^net\.ipv4\.ip_forward = 1$/m);
             assert.deepEqual(prepared.calls("sysctl").length, 1);
         });
 
-        it("has the kernel soon forget to which pod a connection went that had no answer", () => {
+        it("shortens the conntrack timeout for unanswered connections", () => {
             assert.match(prepared.read("/etc/sysctl.d/90-kubernetes.conf"), /_tcp_timeout_syn_sent = 5$/m);
         });
 
-        it("turns swap off, also after a restart", () => {
+        it("turns swap off, persistently", () => {
             assert.deepEqual(prepared.calls("swapoff"), ["swapoff --all"]);
             assert.equal(
                 prepared.read("/etc/fstab"),
@@ -111,13 +111,13 @@ describe("prepare.sh", () => {
             assert.match(config, /^sandbox = "registry\.k8s\.io\/pause:3\.10\.2"$/m);
         });
 
-        it("starts containerd after the bus, and keeps the machine's limit of a user's processes from containers", () => {
+        it("starts containerd after D-Bus, with no process limit for containers to inherit", () => {
             const unit = prepared.read("/etc/systemd/system/containerd.service");
             assert.match(unit, /^After=.* dbus\.service$/m);
             assert.match(unit, /^LimitNPROC=infinity$/m);
         });
 
-        it("installs exactly the programs of the version", () => {
+        it("installs only the Kubernetes binaries and etcd's tools", () => {
             const programs = Object.entries(prepared.files()).filter(([file]) => file.startsWith("/usr/local/bin/"));
             assert.deepEqual(Object.fromEntries(programs), {
                 "/usr/local/bin/etcdctl": "etcdctl\n",
@@ -128,15 +128,15 @@ describe("prepare.sh", () => {
             });
         });
 
-        it("has the kubelet's delay of a shutdown count more than that of unattended-upgrades", () => {
+        it("overrides unattended-upgrades' shutdown delay with the kubelet's", () => {
             const folder = "/etc/systemd/logind.conf.d";
             const delays = Object.entries(prepared.files()).filter(([, text]) => text.includes("InhibitDelayMaxSec"));
             assert.deepEqual(delays, [[`${folder}/50-pulumi-kubeadm.conf`, "[Login]\nInhibitDelayMaxSec=30\n"]]);
-            // In /etc it takes the place of the package's own, in /usr/lib.
+            // The file in /etc masks the package's file in /usr/lib.
             assert.ok(prepared.exists(`${folder}/unattended-upgrades-logind-maxdelay.conf`));
         });
 
-        it("records the version of what it installs, and keeps none of what it fetched", () => {
+        it("records the installed versions, and deletes the download cache", () => {
             assert.deepEqual(
                 ["kubeadm", "kubelet", "kubectl"].map((name) => prepared.read(`/usr/local/lib/pulumi-kubeadm/${name}`)),
                 ["1.37.1\n", "1.37.1\n", "1.37.1\n"],
@@ -145,12 +145,12 @@ describe("prepare.sh", () => {
         });
     });
 
-    describe("on a machine that is fit", () => {
+    describe("on a machine that meets the requirements", () => {
         beforeEach(() => {
             node.socket("/run/containerd/containerd.sock");
         });
 
-        it("empties a new disk of etcd's own, since kubeadm takes an empty folder only", () => {
+        it("removes lost+found from a new etcd disk, since kubeadm requires an empty directory", () => {
             mkdirSync(node.path("/var/lib/etcd/lost+found"), { recursive: true });
 
             assert.equal(node.run(withoutPrograms, values).status, 0);
@@ -165,7 +165,7 @@ describe("prepare.sh", () => {
             assert.match(node.read("/etc/fstab"), /^\/dev\/sda2 none swap/m);
         });
 
-        it("gives containerd the images that it lacks, where the mirror is a folder of the machine", () => {
+        it("imports missing images from a file:// mirror", () => {
             const images = ["registry.k8s.io/pause:3.10.2", "registry.k8s.io/kube-proxy:v1.37.1"];
             const files = [...names.map((name) => `site/${name}`), ...images.map((image) => `images/${image}.tar`)];
             const sums = files.map((file) => `${createHash("sha256").update(file).digest("hex")}  ${file}\n`);
@@ -186,7 +186,7 @@ describe("prepare.sh", () => {
             assert.equal(node.calls("ctr --namespace k8s.io images import").length, 1);
         });
 
-        it("does not restart containerd when nothing of it has changed", () => {
+        it("does not restart an unchanged containerd", () => {
             node.write("/usr/local/bin/containerd", "", 0o755);
             node.run(prepare, values);
             const before = node.calls("systemctl restart").length;
@@ -207,7 +207,7 @@ describe("prepare.sh", () => {
             assert.equal(node.calls("systemctl restart").length, 2);
         });
 
-        it("only fetches, on a running node, what its settling puts in place later", () => {
+        it("only downloads on a running node, and leaves the installation to the settle step", () => {
             ["kubelet.conf", "pulumi-kubeadm/member", "pki/ca.crt"].forEach((file) => {
                 node.write(`/etc/kubernetes/${file}`, "good");
             });
@@ -231,7 +231,7 @@ describe("prepare.sh", () => {
             assert.equal(node.exists("/etc/containerd/config.toml"), false);
         });
 
-        it("gives a running worker the folder in which its kubelet looks for static pods", () => {
+        it("creates the static pod directory on a running worker", () => {
             node.write("/etc/kubernetes/kubelet.conf", "good");
             node.write("/etc/kubernetes/pulumi-kubeadm/member", "");
 
@@ -240,7 +240,7 @@ describe("prepare.sh", () => {
             assert.equal(node.mode("/etc/kubernetes/manifests"), "700");
         });
 
-        it("fetches nothing for a running node that has it, and asks no site", () => {
+        it("does not contact the mirror for a running node that is up to date", () => {
             node.write("/usr/local/bin/containerd", "", 0o755);
             node.run(prepare, values);
             ["kubelet.conf", "pulumi-kubeadm/member", "pki/ca.crt"].forEach((file) => {
@@ -257,7 +257,7 @@ describe("prepare.sh", () => {
             );
         });
 
-        it("brings what is described to a node that never came up", () => {
+        it("installs binaries and configuration on a node that never finished joining", () => {
             node.write("/etc/kubernetes/kubelet.conf", "a kubeconfig");
 
             const run = node.run(prepare, values);
@@ -267,7 +267,7 @@ describe("prepare.sh", () => {
             assert.equal(node.exists("/etc/containerd/config.toml"), true);
         });
 
-        describe("when it is a control plane that runs", () => {
+        describe("and is a running control plane", () => {
             beforeEach(() => {
                 ["kubelet.conf", "pulumi-kubeadm/member", "pki/etcd/ca.key", "pki/apiserver.crt"].forEach((file) => {
                     node.write(`/etc/kubernetes/${file}`, "good");
@@ -280,7 +280,7 @@ describe("prepare.sh", () => {
                 });
             });
 
-            it("leaves its certificates alone until they have ended", () => {
+            it("leaves its certificates alone until they have expired", () => {
                 node.run(withoutPrograms, values);
 
                 assert.deepEqual(node.calls("openssl x509 -noout -checkend"), ["openssl x509 -noout -checkend 0"]);
@@ -288,7 +288,7 @@ describe("prepare.sh", () => {
                 assert.deepEqual(node.calls("systemctl"), [maskSwap]);
             });
 
-            it("renews those that have ended without asking the cluster, and has all restart when it is settled", () => {
+            it("renews expired certificates offline, and marks all static pods for restart in the settle step", () => {
                 node.write("/etc/kubernetes/pki/etcd/peer.crt", "ended");
 
                 const run = node.run(withoutPrograms, values);
@@ -305,7 +305,7 @@ describe("prepare.sh", () => {
                 assert.equal(node.calls("curl").filter((line) => line.endsWith("/readyz")).length, 1);
             });
 
-            it("says so when its API server does not come back", () => {
+            it("reports an API server that is not ready after the renewal", () => {
                 node.write("/etc/kubernetes/pki/etcd/peer.crt", "ended");
                 node.stub("curl", { "/readyz": "printf '[+]ping ok\\n[-]etcd failed\\n500'", "": downloads });
 
@@ -317,7 +317,7 @@ describe("prepare.sh", () => {
                 );
             });
 
-            it("renews its own where etcd has machines of its own, and puts the one that it calls etcd with in place", () => {
+            it("renews expired certificates with external etcd, and installs the new etcd client certificate", () => {
                 node.remove("/etc/kubernetes/pki/etcd/ca.key");
                 node.write("/etc/kubernetes/pki/apiserver.crt", "ended");
                 node.write(client, "ended");
@@ -330,7 +330,7 @@ describe("prepare.sh", () => {
                 assert.deepEqual(node.calls("systemctl"), [maskSwap, "systemctl restart kubelet"]);
             });
 
-            it("leaves the one that it calls etcd with to settling until it has ended", () => {
+            it("leaves an unexpired etcd client certificate to the settle step", () => {
                 node.remove("/etc/kubernetes/pki/etcd/ca.key");
                 node.write(client, "good");
 
@@ -341,7 +341,7 @@ describe("prepare.sh", () => {
             });
         });
 
-        it("records what is its own before it changes anything, for the reset of a machine that it left half-way", () => {
+        it("records which binaries it owns first, so that a half-prepared machine can be reset", () => {
             node.remove("/proc/sys/net/bridge/bridge-nf-call-iptables");
 
             node.run(prepare, values);
@@ -354,21 +354,21 @@ describe("prepare.sh", () => {
             );
         });
 
-        it("says which module the kernel lacks", () => {
+        it("reports a missing kernel module", () => {
             node.remove("/proc/sys/net/bridge/bridge-nf-call-iptables");
 
             assert.match(node.run(prepare, values).stderr, /seen: {4}the kernel has no br_netfilter\n/);
         });
     });
 
-    it("says that containerd does not run", () => {
+    it("reports that containerd is not running", () => {
         const run = node.run(prepare, values);
 
         assert.match(run.stderr, /seen: {4}containerd does not run\n/);
     });
 
-    describe("on a machine that is not", () => {
-        it("names all problems at once, and changes nothing", () => {
+    describe("when it checks the requirements", () => {
+        it("reports all problems at once, and changes nothing", () => {
             node.remove("/run/systemd/system");
             node.write("/etc/machine-id");
             node.write("/proc/meminfo", "MemTotal:       1048576 kB\n");
@@ -404,7 +404,7 @@ describe("prepare.sh", () => {
             );
         });
 
-        it("goes on checking when the tools for a check are missing", () => {
+        it("keeps checking when the tools for a check are missing", () => {
             ["openssl", "ss", "curl"].forEach((tool) => {
                 node.unstub(tool);
             });
@@ -418,7 +418,7 @@ describe("prepare.sh", () => {
             ]);
         });
 
-        it("needs less of a worker", () => {
+        it("has lower requirements for a worker", () => {
             node.write("/proc/meminfo", "MemTotal:       1048576 kB\n");
             node.stub("nproc", "echo 1");
             node.stub("ss", { ":6443": "echo 'LISTEN users:((\"nginx\",pid=7,fd=3))'" });
@@ -427,7 +427,7 @@ describe("prepare.sh", () => {
             assert.equal(node.run(prepare, { ...values, ROLE: "worker" }).status, 0);
         });
 
-        it("sees a clock that is behind", () => {
+        it("detects a clock that is behind", () => {
             node.stub("openssl", { x509: "echo 'notBefore=Jan  1 00:00:00 2999 GMT'" });
 
             assert.match(
@@ -436,13 +436,13 @@ describe("prepare.sh", () => {
             );
         });
 
-        it("takes cgroup v1 where that is allowed", () => {
+        it("accepts cgroup v1 with allowCgroupV1", () => {
             node.stub("stat", "echo tmpfs");
 
             assert.deepEqual(problems(node.run(checks, { ...values, ALLOW_CGROUP_V1: true }).stderr), []);
         });
 
-        it("needs neither conntrack nor, beside nft, iptables", () => {
+        it("does not need conntrack, nor iptables if kube-proxy can use nft", () => {
             ["conntrack", "iptables"].forEach((command) => {
                 node.unstub(command);
             });
@@ -453,7 +453,7 @@ describe("prepare.sh", () => {
             ]);
         });
 
-        it("takes the pod network's files of a machine whose join was cut off, which are newer than its claim", () => {
+        it("accepts CNI configuration left by an interrupted join, which is newer than the machine's claim", () => {
             node.write("/var/lib/pulumi-kubeadm/machine-of");
             node.write("/etc/cni/net.d/10-calico.conflist");
             assert.deepEqual(problems(node.run(checks, values).stderr), []);
@@ -471,7 +471,7 @@ describe("prepare.sh", () => {
             ]);
         });
 
-        it("needs VXLAN for flannel alone", () => {
+        it("needs VXLAN only for flannel", () => {
             node.remove("/sys/module/vxlan");
             node.stub("uname", { "-m": "echo x86_64", "-r": "echo 5.15.0-raspi" });
 
@@ -483,7 +483,7 @@ describe("prepare.sh", () => {
             assert.deepEqual(problems(node.run(checks, values).stderr), []);
         });
 
-        it("needs kernel 5.13 when kube-proxy is to use nftables, and speaks of it when it may", () => {
+        it("needs kernel 5.13 in nftables mode, and only warns in auto mode", () => {
             node.stub("uname", { "-m": "echo x86_64", "-r": "echo 5.10.0-30" });
 
             const [chosen, automatic] = ["nftables", "auto"].map((mode) =>
@@ -500,7 +500,7 @@ describe("prepare.sh", () => {
             );
         });
 
-        it("warns of a resolver on the machine itself, which a pod does not reach", () => {
+        it("warns of a loopback resolver, which pods cannot reach", () => {
             const warning = /names the resolver 127\.0\.0\.1, a loopback/;
             node.write("/etc/resolv.conf", "search example.com\nnameserver 127.0.0.1\n");
             node.write("/etc/resolvers", "nameserver 192.0.2.1\n");
@@ -526,14 +526,14 @@ describe("prepare.sh", () => {
         ];
 
         endpoints.forEach(({ title, says, seen }) => {
-            it(`says what to look at when the endpoint ${title}`, () => {
+            it(`suggests what to check when the endpoint ${title}`, () => {
                 node.stub("timeout", says);
 
                 assert.match(problems(node.run(checks, values).stderr)[0] ?? "", seen);
             });
         });
 
-        it("waits on a machine of a cloud until the name of its load balancer is known everywhere", () => {
+        it("waits on a cloud machine until the load balancer's name resolves", () => {
             node.stub("cloud-init");
             node.stub("timeout", {
                 "cloud-init": "",
@@ -546,7 +546,7 @@ describe("prepare.sh", () => {
             assert.equal(node.calls("timeout 5 ").length, 3);
         });
 
-        it("waits for the first boot of a machine of a cloud, and takes its warnings", () => {
+        it("waits for cloud-init, and tolerates its warnings", () => {
             node.stub("cloud-init");
             node.stub("timeout", { "cloud-init": "exit 2", "dev/tcp": "echo 'Connection refused'; exit 1" });
 
@@ -554,7 +554,7 @@ describe("prepare.sh", () => {
             assert.deepEqual(node.calls("timeout 600 "), ["timeout 600 cloud-init status --wait --long"]);
         });
 
-        it("says what a first boot that failed ended with", () => {
+        it("reports a cloud-init failure", () => {
             node.stub("cloud-init");
             node.stub("timeout", "echo status: error; echo 'detail: no package'; exit 1");
 
@@ -564,7 +564,7 @@ describe("prepare.sh", () => {
             );
         });
 
-        it("goes on after an old error of cloud-init on a machine that was there before the cluster, and tells it", () => {
+        it("reports an old cloud-init error on a pre-existing machine, and continues", () => {
             node.write("/var/lib/pulumi-kubeadm/machine-of");
             node.socket("/run/containerd/containerd.sock");
             node.stub("cloud-init");
@@ -576,7 +576,7 @@ describe("prepare.sh", () => {
             assert.match(run.stdout, /^control-plane-1: goes on, though cloud-init ended with 1: status: error$/m);
         });
 
-        it("leaves resources and ports of a running node alone", () => {
+        it("skips the resource and port checks on a running node", () => {
             node.write("/etc/kubernetes/kubelet.conf", "a kubeconfig");
             node.stub("nproc", "echo 1");
             node.stub("ss", "echo 'LISTEN users:((\"kubelet\",pid=7,fd=3))'");

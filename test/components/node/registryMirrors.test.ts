@@ -31,14 +31,14 @@ describe("hostsToml", () => {
     ];
 
     cases.forEach(({ title, urls, expected }) => {
-        it(`has containerd ask ${title}`, () => {
+        it(`points containerd at ${title}`, () => {
             assert.equal(hostsToml(urls), expected.join("\n"));
         });
     });
 });
 
 describe("mirrorValues", () => {
-    it("are registries and their files, in one order", () => {
+    it("lists registries and their hosts.toml files in the same order", () => {
         const mirrors = { "quay.io": ["https://b.example.com"], "docker.io": ["https://a.example.com"] };
 
         assert.deepEqual(mirrorValues(mirrors), {

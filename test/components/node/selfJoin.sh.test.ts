@@ -26,7 +26,7 @@ describe("self-join.sh", () => {
         node.write(parameterFile, token);
     });
 
-    it("prepares the instance, reads the token, and joins, with what only the instance knows filled in", () => {
+    it("prepares the instance, reads the token, and joins with the instance metadata filled in", () => {
         const run = join();
 
         assert.equal(run.stderr, "");
@@ -42,7 +42,7 @@ describe("self-join.sh", () => {
         ]);
     });
 
-    it("proves who it is with a session of the metadata service and a signature of its role's credentials", () => {
+    it("authenticates with an IMDS session, and signs with its role's credentials", () => {
         join();
 
         assert.match(
@@ -55,7 +55,7 @@ describe("self-join.sh", () => {
         assert.match(node.inputs(), /^data = "\{\\"Name\\":\\"\/dev\/join-token\\",\\"WithDecryption\\":true\}"$/m);
     });
 
-    it("asks only with a session: never by the first version of the metadata service", () => {
+    it("uses only IMDSv2", () => {
         join();
 
         const asked = node.calls("curl").filter((line) => line.includes("169.254.169.254/latest/meta-data"));
@@ -79,7 +79,7 @@ describe("self-join.sh", () => {
         );
     });
 
-    it("installs what the image lacks, and nothing else", () => {
+    it("installs only the packages that the image lacks", () => {
         node.stub(
             "dpkg-query",
             "case $line in *curl) exit 1 ;; *nftables) echo config-files ;; *) echo installed ;; esac",
@@ -92,7 +92,7 @@ describe("self-join.sh", () => {
         assert.match(node.calls("apt-get").at(-1) ?? "", / install --yes --no-install-recommends curl nftables$/);
     });
 
-    it("waits while there is no token, and says whose task it is", () => {
+    it("waits for a token, then points to the service that publishes it", () => {
         node.write(parameterFile, "none yet");
 
         const run = join();
@@ -103,7 +103,7 @@ describe("self-join.sh", () => {
         assert.doesNotMatch(run.stdout, /create\ntoken/);
     });
 
-    it("asks for a token only every 10 to 15 s, since the whole account shares the limit", () => {
+    it("polls for a token only every 10 to 15 s, since the whole account shares the rate limit", () => {
         node.write(parameterFile, "none yet");
         node.stub("pause");
         const noting = 'sleep() { pause "$1"; ((SECONDS += 450)); }';
@@ -115,7 +115,7 @@ describe("self-join.sh", () => {
         assert.deepEqual([questions.length, pauses.length], [3, 3]);
     });
 
-    it("passes on what the Parameter Store refuses", () => {
+    it("reports the Parameter Store's error", () => {
         node.stub(
             "curl",
             'case $line in *GetParameter*) echo \'{"__type":"AccessDeniedException"}\'; exit 22 ;; *) echo eu-central-1 ;; esac',
@@ -126,7 +126,7 @@ describe("self-join.sh", () => {
         assert.match(run.stderr, /seen: {4}there is no token: \{"__type":"AccessDeniedException"\}\n/);
     });
 
-    it("takes nothing from the metadata service that does not look like a fact of an instance", () => {
+    it("rejects malformed instance metadata", () => {
         node.stub("curl", `echo "i-1'; touch /etc/owned; '"`);
 
         const run = join();
@@ -136,7 +136,7 @@ describe("self-join.sh", () => {
         assert.equal(node.exists("/etc/owned"), false);
     });
 
-    it("tells the group that it has joined, and is not started again", () => {
+    it("completes the Auto Scaling lifecycle action, and disables its service", () => {
         join();
 
         assert.match(
@@ -149,7 +149,7 @@ describe("self-join.sh", () => {
         assert.deepEqual(node.calls("systemctl"), ["systemctl disable --quiet pulumi-kubeadm-self-join.service"]);
     });
 
-    it("has nothing to tell a group that does not wait for it", () => {
+    it("succeeds if there is no active lifecycle action", () => {
         makeInstance(node, {
             group: "echo 'ValidationError: No active Lifecycle Action found with instance ID i-0abc123'; exit 22",
         });
@@ -160,7 +160,7 @@ describe("self-join.sh", () => {
         assert.match(run.stdout, /^i-0abc123: has joined$/m);
     });
 
-    it("goes on until the group has heard it", () => {
+    it("fails and stays enabled if the lifecycle action cannot be completed", () => {
         makeInstance(node, { group: "echo AccessDenied; exit 22" });
 
         const run = join();
@@ -170,7 +170,7 @@ describe("self-join.sh", () => {
         assert.deepEqual(node.calls("systemctl"), []);
     });
 
-    it("fails with the part that fails, so that it is run again", () => {
+    it("fails when a step fails, so that systemd retries it", () => {
         const run = join({ PREPARE: "exit 97" });
 
         assert.equal(run.status, 97);

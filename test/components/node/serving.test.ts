@@ -41,7 +41,7 @@ describe("the certificate of a kubelet", () => {
         { title: "for all kubelets", config: { kubelet: own } },
         { title: "in a patch", config: { patches: { "kubeletconfiguration.yaml": "tlsCertFile: /etc/own.crt" } } },
     ].forEach(({ title, config }) => {
-        it(`is the user's ${title}`, async () => {
+        it(`is not issued if the user configures one ${title}`, async () => {
             const engine = await makeCluster(config);
 
             assert.deepEqual(await certificatesIn(engine), []);

@@ -52,7 +52,7 @@ describe("set-encryption.sh", () => {
         });
     }
 
-    it("takes no key away", () => {
+    it("refuses to remove a key", () => {
         run(2, 1);
         const before = node.read(FILE);
 
@@ -74,7 +74,7 @@ describe("set-encryption.sh", () => {
         });
     }
 
-    it("ends well only when a running API server has taken this very file", () => {
+    it("succeeds only once a running API server has loaded this exact file", () => {
         node.write("/etc/kubernetes/pulumi-kubeadm/member");
         node.write("/etc/kubernetes/manifests/kube-apiserver.yaml", node.path(FILE));
         const metric = (sum: string) =>

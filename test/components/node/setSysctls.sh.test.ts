@@ -17,7 +17,7 @@ describe("set-sysctls.sh", () => {
         node.write(buffers, "4096\t131072\t6291456\n");
     });
 
-    it("sets parameters at once and for every boot, and notes their values from before", () => {
+    it("sets parameters immediately and persistently, and records their original values", () => {
         const run = set("vm.max_map_count=262144", "net.ipv4.tcp_rmem=4096 87380 33554432");
 
         assert.deepEqual([run.status, run.stderr], [0, ""]);
@@ -32,7 +32,7 @@ describe("set-sysctls.sh", () => {
         ]);
     });
 
-    it("changes nothing the second time, and sets again what another step has set", () => {
+    it("changes nothing the second time, and reapplies a value that another step overwrote", () => {
         set("vm.max_map_count=262144");
         const files = node.files();
 
@@ -44,7 +44,7 @@ describe("set-sysctls.sh", () => {
         assert.deepEqual(node.files(), files);
     });
 
-    it("puts back what is taken out, also after it was changed", () => {
+    it("restores the original value of a removed parameter, even after several changes", () => {
         set("vm.max_map_count=262144", "net.ipv4.tcp_rmem=1 2 3");
         set("vm.max_map_count=524288", "net.ipv4.tcp_rmem=1 2 3");
 
@@ -55,7 +55,7 @@ describe("set-sysctls.sh", () => {
         assert.doesNotMatch(node.read(settings), /max_map_count/);
     });
 
-    it("puts back everything and leaves no file when it is deleted, also a second time", () => {
+    it("restores all values and removes its files on delete, which can be repeated", () => {
         const before = node.files();
         node.write("/proc/sys/net/netfilter/nf_conntrack_acct", "0\n");
         set("vm.max_map_count=262144", "net.netfilter.nf_conntrack_acct=1");
@@ -90,7 +90,7 @@ describe("set-sysctls.sh", () => {
         assert.equal(node.exists(settings), false);
     });
 
-    it("names a value that the kernel does not take, and leaves the machine as it was", () => {
+    it("reports a value that the kernel rejects, and leaves the machine unchanged", () => {
         set("vm.max_map_count=262144");
         const files = node.files();
         node.unwritable("/proc/sys/vm/swappiness");
@@ -102,7 +102,7 @@ describe("set-sysctls.sh", () => {
         assert.deepEqual(node.files(), files);
     });
 
-    it("says which parameter does not take its value from before", () => {
+    it("reports a parameter whose original value cannot be restored", () => {
         set("vm.max_map_count=262144");
         node.unwritable(maps);
 

@@ -9,7 +9,7 @@ const compares = ["init phase control-plane all --dry-run", "init phase etcd loc
 const kubeletConfig = "upgrade node phase kubelet-config --patches PATCHES";
 
 describe("settle.sh", () => {
-    it("restarts and records nothing on a control plane that is as described", () => {
+    it("restarts and uploads nothing on a control plane that is up to date", () => {
         const node = runningNode("control-plane");
 
         const run = node.settle();
@@ -25,7 +25,7 @@ describe("settle.sh", () => {
         ["identity", /^$/],
         ["secretbox", /repair: +set encryptionKeyVersion to 2/],
     ] as const) {
-        it(`takes the keys for Secrets only from an API server that does not write with them: ${first}`, () => {
+        it(`allows encryption to be turned off only if no key encrypts Secrets (first provider: ${first})`, () => {
             const node = runningNode("control-plane");
             node.write(encryptionFile, `providers:\n- ${first}: {}\n- secretbox: {}\n`);
 
@@ -33,7 +33,7 @@ describe("settle.sh", () => {
         });
     }
 
-    it("lets root alone read the kubelet's configuration and service", () => {
+    it("makes the kubelet's configuration and unit readable only by root", () => {
         const node = runningNode("worker");
 
         node.settle();
@@ -44,7 +44,7 @@ describe("settle.sh", () => {
         );
     });
 
-    it("compares a worker's programs and kubelet alone", () => {
+    it("reconciles only binaries and the kubelet on a worker", () => {
         const node = runningNode("worker");
 
         const run = node.settle();
@@ -55,7 +55,7 @@ describe("settle.sh", () => {
         assert.deepEqual(restarts(node), []);
     });
 
-    it("waits until a kubelet that has just joined has registered its Node, which kubeadm looks at", () => {
+    it("waits until a new kubelet has registered its Node, which kubeadm reads", () => {
         const node = runningNode("worker");
         node.stub("kubectl", `(($(grep --count "get node worker-1" "$LOG/calls") > 1))`);
         node.stub("kubeadm", `(($(grep --count "get node worker-1" "$LOG/calls") > 1))`);
@@ -66,7 +66,7 @@ describe("settle.sh", () => {
         assert.deepEqual(toldKubeadm(node), [kubeletConfig]);
     });
 
-    it("takes off patches that are no longer described, and leaves the others", () => {
+    it("removes only patches that are no longer configured", () => {
         const node = runningNode("worker");
         node.write(`${patches}/etcd+merge.yaml`, "spec: {priority: 1}");
 
@@ -82,7 +82,7 @@ describe("settle.sh", () => {
         );
     });
 
-    it("notes what each file holds that it writes, once it is as described", () => {
+    it("records a checksum of each file that it manages", () => {
         const node = runningNode("control-plane");
         node.write("/etc/kubernetes/manifests/mine.yaml", "a static pod of the user's");
 
@@ -116,7 +116,7 @@ describe("settle.sh", () => {
         );
     });
 
-    it("keeps what it fetched no longer than it needs it", () => {
+    it("deletes the download cache", () => {
         const node = runningNode("worker");
         node.write("/var/cache/pulumi-kubeadm/site/kubelet", "kubelet");
 
@@ -126,19 +126,19 @@ describe("settle.sh", () => {
     });
 });
 
-describe("containerd of a node that is settled", () => {
+describe("containerd, in the settle step,", () => {
     const record = "/usr/local/lib/pulumi-kubeadm/containerd";
     let node: RunningNode;
 
     beforeEach(() => {
         node = runningNode("worker");
         node.write("/usr/local/sbin/runc", "runc", 0o755);
-        // Of an earlier version of this program.
+        // The record format of an earlier version of this program.
         node.write(record, ["containerd", "cni-plugins", "runc"].map(sha256).join("\n"));
     });
 
     ["containerd", "runc", "cni-plugins"].forEach((name) => {
-        it(`is exchanged and restarted once for another release of ${name}`, () => {
+        it(`is reinstalled and restarted once for a new release of ${name}`, () => {
             anotherRelease(name);
 
             const run = node.settle();
@@ -155,7 +155,7 @@ describe("containerd of a node that is settled", () => {
         });
     });
 
-    it("notes its releases where an earlier version of this program noted checksums, and asks for these no more", () => {
+    it("has an old record of checksums migrated to release names, and needs no checksum downloads after that", () => {
         assert.match(node.read(record), /^[0-9a-f]{64}\n/);
         node.settle();
         const asked = node.calls("curl").length;
@@ -173,7 +173,7 @@ describe("containerd of a node that is settled", () => {
         assert.deepEqual(restarts(node), []);
     });
 
-    it("is exchanged and restarted again when a run ended before it was seen to run", () => {
+    it("is reinstalled and restarted again after a run that failed to start it", () => {
         const before = node.read(record);
         anotherRelease("containerd");
         node.stub("systemctl", { "restart containerd": "exit 1" });
@@ -200,7 +200,7 @@ describe("containerd of a node that is settled", () => {
     }
 });
 
-describe("the kubelet of a node that is settled", () => {
+describe("the kubelet, in the settle step,", () => {
     let node: RunningNode;
 
     beforeEach(() => {
@@ -229,7 +229,7 @@ describe("the kubelet of a node that is settled", () => {
         ]);
     });
 
-    it("is exchanged and restarted for another version", () => {
+    it("is replaced and restarted for a new version", () => {
         node.write("/usr/local/lib/pulumi-kubeadm/kubelet", "1.36.4\n");
 
         node.settle();
@@ -239,7 +239,7 @@ describe("the kubelet of a node that is settled", () => {
         assert.deepEqual(restarts(node), ["kubelet"]);
     });
 
-    it("is exchanged where no record tells its version", () => {
+    it("is replaced if its version is not recorded", () => {
         ["kubeadm", "kubectl", "kubelet"].forEach((program) => {
             node.remove(`/usr/local/lib/pulumi-kubeadm/${program}`);
         });
@@ -250,7 +250,7 @@ describe("the kubelet of a node that is settled", () => {
         assert.deepEqual(restarts(node), ["kubelet"]);
     });
 
-    it("is restarted when an interrupted run has not", () => {
+    it("is restarted if an interrupted run left a restart pending", () => {
         node.write(mark);
 
         node.settle();
@@ -259,7 +259,7 @@ describe("the kubelet of a node that is settled", () => {
         assert.equal(node.exists(mark), false);
     });
 
-    it("runs with its configuration before when it does not become healthy, as often as it is settled", () => {
+    it("has its configuration rolled back on every run in which it does not become healthy", () => {
         const before = node.read(kubeletConfigFile);
         node.write(`${wanted}/kubelet.yaml`, "maxPods: -1\n");
         node.write(down, ":10248/healthz");
@@ -279,7 +279,7 @@ describe("the kubelet of a node that is settled", () => {
         assert.equal(restarts(node).length, 5);
     });
 
-    it("runs with its configuration before when it answers and ends, again and again", () => {
+    it("has its configuration rolled back when it passes health checks but keeps crashing", () => {
         const before = node.read(kubeletConfigFile);
         node.write(`${wanted}/kubelet.yaml`, "cpuManagerPolicy: static\n");
         node.stub("systemctl", { "show --property MainPID": "echo $$" });
@@ -290,7 +290,7 @@ describe("the kubelet of a node that is settled", () => {
         assert.equal(node.read(kubeletConfigFile), before);
     });
 
-    it("runs again with its version before when another one does not become healthy", () => {
+    it("is rolled back when a new version does not become healthy", () => {
         node.write("/usr/local/lib/pulumi-kubeadm/kubelet", "1.36.4\n");
         node.write("/usr/local/bin/kubelet", "of 1.36.4", 0o755);
         node.write(down, ":10248/healthz");
@@ -307,7 +307,7 @@ describe("the kubelet of a node that is settled", () => {
         assert.equal(node.exists("/usr/local/lib/pulumi-kubeadm/kubelet-before"), false);
     });
 
-    it("is placed anew when it was cut off between the program and its record, and the edit was taken back", () => {
+    it("is reinstalled if a reverted upgrade was interrupted before it recorded the version", () => {
         node.write("/usr/local/lib/pulumi-kubeadm/kubelet", "");
 
         node.settle();
@@ -315,7 +315,7 @@ describe("the kubelet of a node that is settled", () => {
         assert.deepEqual(restarts(node), ["kubelet"]);
     });
 
-    it("is explained by kubeadm's log when its configuration cannot be written", () => {
+    it("is not restarted when kubeadm cannot write its configuration, and the error is shown", () => {
         node.stub("kubeadm", "echo 'error: unknown field maxPodz'; exit 1");
 
         const run = node.settle();
@@ -324,7 +324,7 @@ describe("the kubelet of a node that is settled", () => {
         assert.deepEqual(restarts(node), []);
     });
 
-    it("leaves none of kubeadm's copies of its configuration", () => {
+    it("has kubeadm's temporary copies of its configuration deleted", () => {
         node.write("/etc/kubernetes/tmp/kubeadm-kubelet-config123/config.yaml");
 
         node.settle();

@@ -9,8 +9,8 @@ const sysctls = { "vm.max_map_count": 262144 };
 const nodes = ["control-plane-1", "worker-1"];
 const ofHosts = { platform: "hosts", hosts: hostsOf(["load-balancer", ...nodes]), hostsKey: bastionKeyOf("none") };
 
-describe("the step sysctls", () => {
-    it("is on every node, and on none without the key", async () => {
+describe("the sysctls step", () => {
+    it("exists on every node, but only if sysctls is set", async () => {
         assert.deepEqual(
             await stepsOf(await mockCluster({ sysctls })),
             nodes.map((node) => `${node}-sysctls`),

@@ -123,7 +123,7 @@ describe("userDataOf", () => {
         assert.match(text, /a=b,node\.kubernetes\.io\/instance-type=/);
     });
 
-    it("is no secret, and holds none", async () => {
+    it("is not a Pulumi secret, and contains no secrets", async () => {
         const data = userDataOf(gpu, contextOf(cluster));
         const text = gunzipSync(await userData()).toString();
 

@@ -6,7 +6,7 @@ const userData = programScript("user-data");
 const unit = "/etc/systemd/system/pulumi-kubeadm-self-join.service";
 
 describe("user-data.sh", () => {
-    it("leaves a service that joins the machine, and goes on after a reboot, which does not wait for it", () => {
+    it("installs a join service that resumes after a reboot without blocking the boot", () => {
         const node = fakeNode();
 
         const run = node.run(userData, { NODE: "gpu", SELF_JOIN: "the script" });
@@ -25,7 +25,7 @@ describe("user-data.sh", () => {
         ]);
     });
 
-    it("has networkd leave the routes and rules of a pod network alone", () => {
+    it("stops networkd from managing the pod network's routes and rules", () => {
         const node = fakeNode();
 
         node.run(userData, { NODE: "gpu", SELF_JOIN: "the script" });

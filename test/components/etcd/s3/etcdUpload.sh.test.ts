@@ -26,7 +26,7 @@ describe("etcd-upload.sh", () => {
         s3Answers("echo 200");
     });
 
-    it("sends what the key opens, with no secret in any command line", async () => {
+    it("uploads a snapshot that the key decrypts, with no secret in any command line", async () => {
         assert.equal(upload().stdout, sent(older));
 
         await decryptSnapshot({ sealed: node.path("/body"), opened: node.path("/opened") }, key);
@@ -66,7 +66,7 @@ describe("etcd-upload.sh", () => {
         });
     }
 
-    it("sends each once, the newest first, and all again to another bucket", () => {
+    it("uploads each snapshot once, newest first, and again if the destination changes", () => {
         node.write(`${folder}/${newer}.db`);
 
         assert.equal(upload().stdout, sent(newer) + sent(older));
@@ -82,13 +82,13 @@ describe("etcd-upload.sh", () => {
         assert.equal(node.read("/proxy"), "http://proxy.example.com:3128 10.0.0.0/8\n");
     });
 
-    it("sends only the one that is named", () => {
+    it("uploads only the named snapshot", () => {
         node.write(`${folder}/${newer}.db`);
 
         assert.equal(upload({}, `${folder}/${older}.db`).stdout, sent(older));
     });
 
-    it("keeps nothing of a snapshot that is gone", () => {
+    it("keeps no record of a deleted snapshot", () => {
         upload();
         node.remove(`${folder}/${older}.db`);
         upload();
@@ -102,7 +102,7 @@ describe("etcd-upload.sh", () => {
         ["fails once", '[[ -e $LOG/failed ]] && echo 200 || { touch "$LOG/failed"; echo 500; }'],
         ["knows no conditional writes", "[[ $line == *If-None-Match* ]] && echo 501 || echo 200"],
     ] as const) {
-        it(`is done with a server that ${title}`, () => {
+        it(`succeeds with a server that ${title}`, () => {
             s3Answers(answer);
 
             assert.equal(upload().stdout, sent(older));
@@ -114,7 +114,7 @@ describe("etcd-upload.sh", () => {
         ["echo '<Code>PermanentRedirect</Code><Message>go</Message>'; echo 301", "HTTP 301 PermanentRedirect: go"],
         ["echo 'curl: (7) refused' >&2; echo 000; exit 7", "curl: (7) refused"],
     ] as const) {
-        it(`fails with ${words}, and sends it the next time`, () => {
+        it(`fails with ${words}, and uploads the snapshot on the next run`, () => {
             s3Answers(answer);
             const { status, stderr } = upload();
             s3Answers("echo 200");
@@ -138,7 +138,7 @@ describe("etcd-upload.sh", () => {
         });
     }
 
-    it("sends nothing that it could not read to its end", () => {
+    it("uploads nothing if compression fails halfway", () => {
         node.stub("gzip", "echo half; exit 1");
 
         assert.notEqual(upload().status, 0);

@@ -33,7 +33,7 @@ describe("a snapshot that is fetched from S3", () => {
         rmSync(backups, { recursive: true });
     });
 
-    it("can be restored, and is kept from other users and from git", async () => {
+    it("can be restored, is readable only by its owner, and is ignored by git", async () => {
         const file = await fetch({});
 
         assert.equal(file, join(backups, "backups/prod/etcd-20261114T120000Z-manual-etcd-1.db"));

@@ -13,7 +13,7 @@ describe("install-upload.sh", () => {
         node.write("/run/pulumi-kubeadm-etcd-1.lock");
     });
 
-    it("sends a first snapshot, keeps the command from other users, and schedules it", () => {
+    it("uploads a first snapshot, restricts the command to its owner, and schedules it", () => {
         assert.match(install('echo "sent $1"').stdout, /\nsent etcd-setup\.db\n$/);
 
         assert.equal(node.mode(`${commands}/etcd-upload`), "700");
@@ -33,7 +33,7 @@ describe("install-upload.sh", () => {
         assert.deepEqual(node.files(), before);
     });
 
-    it("takes off all that it brought, also twice", () => {
+    it("removes all its files on delete, which can be repeated", () => {
         const before = node.files();
         install("true");
 

@@ -30,13 +30,13 @@ const allRestart = [
 ];
 const all = "restarting etcd kube-apiserver kube-controller-manager kube-scheduler";
 const made = ["reissuing the API server's certificate with the new SANs", "restarting kube-apiserver"];
-/** Tells what would be restarted. */
+/** Prints the components instead of restarting them. */
 const restarts = {
     ...nothing("wait_for_other_control_planes", "reconcile_cluster_config"),
     restart_static_pods: 'phase "restarting $*"',
 };
 
-describe("the certificates of a control plane that is settled", () => {
+describe("a control plane's certificates, in the settle step,", () => {
     let node: RunningNode;
 
     beforeEach(() => {
@@ -71,7 +71,7 @@ describe("the certificates of a control plane that is settled", () => {
         return node;
     }
 
-    it("are settled again where install takes no pipe for a file that exists", () => {
+    it("are reconciled again even if `install` cannot overwrite a file from a pipe", () => {
         node.settle();
         node.stub("install", `[[ $line != *" /dev/stdin "* || ! -e \${!#} ]] || exit 1; exec "$TOOLS/install" "$@"`);
 
@@ -94,7 +94,7 @@ describe("the certificates of a control plane that is settled", () => {
     ];
 
     ending.forEach(({ file, text }) => {
-        it(`are all renewed, and all components restarted for them, when ${file} ends soon`, () => {
+        it(`are all renewed, and all components restart, when ${file} expires soon`, () => {
             node.write(`/etc/kubernetes/${file}`, text(soon));
             node.write(`${wanted}/renewed/${file}`, text("2999-02-01"));
 
@@ -110,13 +110,13 @@ describe("the certificates of a control plane that is settled", () => {
         });
     });
 
-    it("are left alone until then", () => {
+    it("are left alone outside the renewal window", () => {
         node.write(apiServer, certificate(inDays(92), ...names));
 
         assert.deepEqual(phases(node.settle()).slice(1), [`certificates end ${inDays(92)}`]);
     });
 
-    it("are left alone when the one that ends soon is the client of external etcd, which the program makes", () => {
+    it("are left alone when only the program's client certificate for external etcd expires soon", () => {
         const client = certificate(soon);
         node.remove(`${certificates}/etcd/ca.key`);
 
@@ -144,7 +144,7 @@ describe("the certificates of a control plane that is settled", () => {
         });
     });
 
-    it("are renewed with each version, as kubeadm does", () => {
+    it("are renewed on every upgrade, as kubeadm does", () => {
         node = controlPlane({});
         node.write(`${manifests}/kube-apiserver.yaml`, manifest("old", "1.36.4"));
 
@@ -157,7 +157,7 @@ describe("the certificates of a control plane that is settled", () => {
         ]);
     });
 
-    it("have all components restarted when a run was killed that had renewed them", () => {
+    it("cause all components to restart if an interrupted run renewed them", () => {
         node.write(`${state}/restart`, "etcd\nkube-apiserver\nkube-controller-manager\nkube-scheduler\n");
 
         const run = node.settle();
@@ -173,7 +173,7 @@ describe("the certificates of a control plane that is settled", () => {
     ];
 
     renamed.forEach(({ title, described }) => {
-        it(`are made anew for the API server alone when it ${title}`, () => {
+        it(`are reissued only for the API server when it ${title}`, () => {
             node.write(`${wanted}/apiserver.crt`, certificate("2999-01-01", ...described));
 
             const run = node.settle({ CERT_SANS: described });
@@ -185,7 +185,7 @@ describe("the certificates of a control plane that is settled", () => {
         });
     });
 
-    it("are made anew where no record but the certificate tells that a name is missing", () => {
+    it("are reissued if there is no SAN record and the certificate lacks a name", () => {
         const described = [...names, "k8s.example.com"];
         node.remove(record);
         node.write(`${wanted}/apiserver.crt`, certificate("2999-01-01", ...described));
@@ -193,7 +193,7 @@ describe("the certificates of a control plane that is settled", () => {
         assert.deepEqual(phases(node.settle({ CERT_SANS: described })).slice(1, -1), made);
     });
 
-    it("are made anew when a run was killed that had taken the old one away", () => {
+    it("are reissued if an interrupted run deleted the old certificate", () => {
         node.remove(apiServer);
         node.remove(record);
         node.write(`${wanted}/apiserver.crt`, certificate("2999-01-01", ...names));
@@ -204,7 +204,7 @@ describe("the certificates of a control plane that is settled", () => {
         ]);
     });
 
-    it("are left alone where no record is needed: they have all names", () => {
+    it("are left alone if there is no SAN record but the certificate has all names", () => {
         node.remove(record);
 
         const run = node.settle();
@@ -238,7 +238,7 @@ describe("the certificates of a control plane that is settled", () => {
         assert.deepEqual([node.settle().status, node.kubeadm()], [0, []]);
     });
 
-    it("tell the first of their ends", () => {
+    it("have their earliest expiry date printed", () => {
         node.write(`${certificates}/etcd/server.crt`, certificate("2998-12-31"));
 
         assert.equal(phases(node.settle()).at(-1), "certificates end 2998-12-31");

@@ -24,7 +24,7 @@ describe("settings of containerd on a machine", () => {
         install();
     });
 
-    it("are files that containerd imports, and a restart", () => {
+    it("are written to files that containerd imports, and restart it", () => {
         const restarts = node.calls("systemctl restart containerd").length;
 
         assert.equal(install("oom_score = 1", "oom_score = 2").stderr, "");
@@ -37,7 +37,7 @@ describe("settings of containerd on a machine", () => {
             node.read("/etc/containerd/config.toml"),
             /^imports = \[".*\/etc\/containerd\/conf\.d\/\*\.toml", ".*\/etc\/containerd\/pulumi-kubeadm\/\*\.toml", \]$/m,
         );
-        // What others have put into conf.d is not the user's mistake.
+        // Validation skips conf.d: errors in third-party files are not the user's.
         assert.match(
             node.read("/run/pulumi-kubeadm-containerd.toml"),
             /^imports = \[".*\/etc\/containerd\/pulumi-kubeadm\.new\/\*\.toml", \]$/m,
@@ -45,7 +45,7 @@ describe("settings of containerd on a machine", () => {
         assert.equal(node.calls("systemctl restart containerd").length, restarts + 1);
     });
 
-    it("that stay the same restart nothing", () => {
+    it("cause no restart if unchanged", () => {
         install("oom_score = 1");
         const restarts = node.calls("systemctl restart containerd").length;
 
@@ -54,7 +54,7 @@ describe("settings of containerd on a machine", () => {
         assert.equal(node.calls("systemctl restart containerd").length, restarts);
     });
 
-    it("go when they are no longer described", () => {
+    it("are removed when they are no longer configured", () => {
         install("oom_score = 1");
 
         assert.equal(install().stderr, "");
@@ -69,7 +69,7 @@ describe("settings of containerd on a machine", () => {
         },
         { title: "of another kind", body: "echo 'containerd: cannot decode' >&2; exit 1" },
     ].forEach(({ title, body }) => {
-        it(`are not taken with one ${title}, and those before stay`, () => {
+        it(`are rejected for a setting ${title}, and the previous ones are kept`, () => {
             install("oom_score = 1");
             node.stub("containerd", body);
             const restarts = node.calls("systemctl restart containerd").length;
@@ -86,7 +86,7 @@ describe("settings of containerd on a machine", () => {
         });
     });
 
-    it("with which it does not start give way to those before", () => {
+    it("are rolled back if containerd does not start", () => {
         install("oom_score = 1");
         node.stub("systemctl", { "restart containerd": `grep --quiet 'score = 1' '${node.path(folder)}/0.toml'` });
         node.stub("journalctl", "echo 'no such runtime'");
@@ -99,7 +99,7 @@ describe("settings of containerd on a machine", () => {
         assert.deepEqual(settings(), { [`${folder}/0.toml`]: "version = 3\noom_score = 1\n" });
     });
 
-    it("that an interrupted run has put in place are tried again", () => {
+    it("are applied again after an interrupted run", () => {
         node.write(`${folder}/0.toml`, "version = 3\noom_score = 2\n");
         node.write(`${folder}.before/0.toml`, "version = 3\noom_score = 1\n");
         const restarts = node.calls("systemctl restart containerd").length;
@@ -110,7 +110,7 @@ describe("settings of containerd on a machine", () => {
         assert.equal(node.calls("systemctl restart containerd").length, restarts + 1);
     });
 
-    it("have a proxy for root alone, with one restart when it comes, changes or goes", () => {
+    it("include a root-only proxy file, with one restart when it is added, changed or removed", () => {
         const unit = "/etc/systemd/system/containerd.service";
         const before = node.read(unit);
         const restartsWith = (text: string): number => {

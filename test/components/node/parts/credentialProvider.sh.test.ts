@@ -6,7 +6,7 @@ import { type FakeNode, fakeNode, type Run } from "../../../support/fakeNode";
 const folder = "/usr/local/lib/pulumi-kubeadm/credential-providers";
 const program = `${folder}/ecr-credential-provider`;
 
-/** prepare.sh calls the function; here it is all that runs. */
+/** Runs install_credential_provider on its own, without prepare.sh. */
 const script = new Script("components/node/parts/credential-provider.sh", "download.sh");
 const install = {
     render: (values: Parameters<Script["render"]>[0]) => `${script.render(values)}\ninstall_credential_provider\n`,
@@ -17,7 +17,7 @@ describe("credential-provider.sh", () => {
 
     beforeEach(() => {
         node = fakeNode();
-        // A file holds its own address, and has the pinned checksum.
+        // Each download contains its own URL, and has the pinned checksum.
         const checksum = ecrCredentialProvider.downloads[0]?.split(" ")[3] ?? "";
         node.stub(
             "curl",
@@ -40,7 +40,7 @@ describe("credential-provider.sh", () => {
         assert.match(node.read(`${folder}.yaml`), /^kind: CredentialProviderConfig$/m);
     });
 
-    it("refuses a file with another checksum than the pinned one, whatever its site says", () => {
+    it("refuses a file that does not match the pinned checksum, even if it matches the published one", () => {
         const other = "0".repeat(64);
         node.stub("curl", `while (($# > 1)); do [[ $1 == --output ]] && out=$2; shift; done; echo ${other} >"$out"`);
         node.stub("openssl", `echo ${other}`);
@@ -48,7 +48,7 @@ describe("credential-provider.sh", () => {
         assert.match(provide().stderr, /ecr-credential-provider-linux-amd64 has checksum 0{64}, not 244b/);
     });
 
-    it("fetches nothing when it is there", () => {
+    it("downloads nothing if the plugin is installed", () => {
         provide();
         const before = node.calls("curl").length;
 
@@ -58,7 +58,7 @@ describe("credential-provider.sh", () => {
         assert.equal(node.calls("curl").length, before);
     });
 
-    it("does nothing where the platform has none", () => {
+    it("does nothing if the platform has no credential provider", () => {
         const run = provide("");
 
         assert.equal(run.stdout + run.stderr, "");

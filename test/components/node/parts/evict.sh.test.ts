@@ -5,7 +5,7 @@ import { programScript } from "../../../support/programScripts";
 const admit = programScript("admit");
 const admitWithoutEtcd = programScript("admit", "etcdctl");
 
-/** Members of etcd by the last number of their address, and which of them do not answer. */
+/** The state of etcd. Members are identified by the last digit of their address. */
 interface Quorum {
     readonly title: string;
     readonly members: readonly number[];
@@ -13,7 +13,7 @@ interface Quorum {
     readonly unhealthy?: readonly number[];
     /** Members that have been added and never started. */
     readonly unstarted?: readonly number[];
-    /** Control planes whose API servers are Ready; those of all members unless it is given. */
+    /** Control planes whose API servers are Ready. Defaults to all members. */
     readonly apiServers?: readonly number[];
 }
 
@@ -112,7 +112,7 @@ describe("the eviction of a control plane", () => {
         });
     });
 
-    it("counts the nodes that the user named for their pool", () => {
+    it("counts nodes with custom names towards their pool", () => {
         const node = fakeNode();
         node.stub("kubectl", {
             "{.data.nodes-control-plane}": "echo 3 1/a=control-plane-1 b=worker-1",
@@ -125,7 +125,7 @@ describe("the eviction of a control plane", () => {
         assert.match(run.stderr, /1 of 3 nodes would remain available, 2 required/);
     });
 
-    it("waits for the API servers of the others also where etcd has machines of its own", () => {
+    it("waits for the other API servers with external etcd too", () => {
         const node = fakeNode();
         const names = [1, 2, 3].map((number) => `control-plane-${number}`);
         node.stub("kubectl", {
@@ -142,7 +142,7 @@ describe("the eviction of a control plane", () => {
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("refuses when nobody can say how many control planes are declared", () => {
+    it("refuses when the desired number of control planes cannot be read", () => {
         const node = nodeWith({ title: "", members: [1, 2, 3], declared: 3 }, { "data.controlPlaneNodes": "exit 1" });
         const silent = nodeWith({ title: "", members: [1, 2, 3], declared: 3 }, { "data.controlPlaneNodes": "" });
 
@@ -165,7 +165,7 @@ describe("the eviction of a control plane", () => {
         assert.equal(node.run(admit, values, "delete").status, 0);
     });
 
-    it("asks the health of all members but the one to go, from another node's member", () => {
+    it("checks the health of all remaining members, from another node's etcd pod", () => {
         const { node } = evict({ title: "", members: [1, 2, 3], declared: 3 });
 
         const [health = ""] = node.calls("kubectl").filter((line) => line.includes("endpoint health"));
@@ -173,7 +173,7 @@ describe("the eviction of a control plane", () => {
         assert.match(health, / --endpoints https:\/\/10\.0\.0\.11:2379,https:\/\/10\.0\.0\.13:2379$/);
     });
 
-    it("drains, admits it for who takes this back, deletes the Node, has another member lead, takes its own out and revokes the token, in this order", () => {
+    it("drains, creates a rejoin token, deletes the Node, moves leadership, removes the member, then revokes the token", () => {
         const { node, run } = evict({ title: "", members: [1, 2, 3], declared: 3 });
 
         assert.deepEqual(run.stdout.trim().split("\n"), [
@@ -195,14 +195,14 @@ describe("the eviction of a control plane", () => {
         ]);
     });
 
-    it("is under a lock, which is the admin machine's and not the node's", () => {
+    it("holds the pool lock on the admin machine", () => {
         const { node } = evict({ title: "", members: [1, 2, 3], declared: 3 });
 
         assert.deepEqual(node.calls("flock"), ["flock --nonblock 9", "flock --nonblock 8"]);
         assert.equal(node.exists("/run/pulumi-kubeadm-control-plane.lock"), true);
     });
 
-    it("waits for another one that goes on, and asks nothing meanwhile", () => {
+    it("waits for the pool lock, and does not query etcd meanwhile", () => {
         const node = nodeWith({ title: "", members: [1, 2, 3], declared: 3 });
         node.stub("flock", { "--nonblock 8": "exit 1" });
 
@@ -219,15 +219,15 @@ describe("the eviction of a control plane", () => {
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("lets others go first while it may not go itself", () => {
+    it("releases the pool lock while it is blocked", () => {
         const { node } = evict({ title: "", members: [1, 2, 3], declared: 3, unhealthy: [3] });
 
         assert.deepEqual(node.calls("flock").slice(-2), ["flock --nonblock 8", "flock --unlock 8"]);
     });
 });
 
-describe("a member of etcd that is to go", () => {
-    it("is tried again while etcd keeps it, as when another one has just joined, and never leads then", () => {
+describe("the removal of an etcd member", () => {
+    it("is retried while etcd refuses it, with a leadership transfer before each attempt", () => {
         const node = nodeWith(
             { title: "", members: [1, 2, 3], declared: 3 },
             { "member remove": `[[ $(grep -c 'member remove' "$LOG/calls") -ge 2 ]]` },
@@ -240,7 +240,7 @@ describe("a member of etcd that is to go", () => {
         assert.deepEqual(changesOf(node).slice(-5, -1), [...tried, ...tried]);
     });
 
-    it("is named when etcd never lets it go", () => {
+    it("reports etcd's error and keeps the join token if it never succeeds", () => {
         const node = nodeWith(
             { title: "", members: [1, 2, 3], declared: 3 },
             { "member remove": "echo 'etcdserver: unhealthy cluster' >&2; exit 1" },
@@ -265,7 +265,7 @@ describe("the eviction of a worker", () => {
         "delete secret bootstrap-token-abcdef --ignore-not-found",
     ];
 
-    it("cordons and drains it and deletes its Node, and asks etcd nothing", () => {
+    it("cordons, drains and deletes the Node, and does not query etcd", () => {
         const { node, run } = evictWorker();
 
         assert.deepEqual(run.stdout.trim().split("\n"), [
@@ -281,7 +281,7 @@ describe("the eviction of a worker", () => {
         );
     });
 
-    it("waits until its volumes are free, and leaves with those that stay", () => {
+    it("waits for volumes to detach, and continues after a timeout", () => {
         const attached = "printf '%s\\n' 'worker-2 pv-1' 'worker-1 pv-2'";
         const { node, run } = evictWorker({ "get volumeattachments": attached });
 
@@ -289,20 +289,20 @@ describe("the eviction of a worker", () => {
         assert.deepEqual(changesOf(node), [mark, "cordon worker-1", drain, ...leaving]);
     });
 
-    it("does not wait for the drains of others of its pool", () => {
+    it("releases the pool lock, so that drains can run in parallel", () => {
         const { node } = evictWorker();
 
         assert.deepEqual(node.calls("flock"), ["flock --nonblock 9", "flock --nonblock 8", "flock --unlock 8"]);
         assert.equal(node.exists("/run/pulumi-kubeadm-worker.lock"), true);
     });
 
-    it("does not wait for, nor drain, one that is not Ready: nothing on it would answer", () => {
+    it("skips the wait and the drain for a node that is not Ready", () => {
         const { node } = evictWorker({ [ready]: "echo Unknown", [nodesOfPool]: "" });
 
         assert.deepEqual(changesOf(node), leaving);
     });
 
-    it("is given up when the cluster does not say whether it is Ready", () => {
+    it("fails if the node's Ready condition cannot be read", () => {
         const { node, run } = evictWorker({ [ready]: "exit 1" });
 
         assert.equal(run.status, 97);
@@ -310,7 +310,7 @@ describe("the eviction of a worker", () => {
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("goes on draining one of which the cluster does not say meanwhile whether it is Ready", () => {
+    it("keeps draining if a later read of the Ready condition fails", () => {
         const { node, run } = evictWorker({
             [ready]: `[[ $(grep -c 'kubectl.* cordon' "$LOG/calls") == 1 && $(grep -c 'type=="Ready"' "$LOG/calls") == 4 ]] && exit 1; echo True`,
         });
@@ -319,20 +319,20 @@ describe("the eviction of a worker", () => {
         assert.deepEqual(changesOf(node), [mark, "cordon worker-1", drain, ...leaving]);
     });
 
-    it("does not cordon one that it cannot mark: nobody would uncordon it", () => {
+    it("does not cordon a node that it cannot annotate, since nothing would uncordon it", () => {
         const { node, run } = evictWorker({ [cordon]: "exit 1" });
 
         assert.equal(run.status, 97);
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("drains one that has no Node object no more than one that is not Ready", () => {
+    it("skips the drain if there is no Node object", () => {
         const { node } = evictWorker({ [ready]: "" });
 
         assert.deepEqual(changesOf(node), leaving);
     });
 
-    it("stops draining one that falls silent meanwhile", () => {
+    it("stops draining a node that becomes unreachable", () => {
         const { node } = evictWorker({
             [ready]: `[[ $(grep -c 'kubectl.* drain' "$LOG/calls") == 0 ]] && echo True || echo Unknown`,
             " drain ": "exit 1",
@@ -392,7 +392,7 @@ describe("the eviction of a worker", () => {
         });
     }
 
-    it("says which nodes are missing", () => {
+    it("reports how many nodes would remain available", () => {
         const { run } = evictWorker({ [nodesOfPool]: "printf '%s\\n' 'worker-1 True' 'worker-2 False'" });
 
         assert.match(run.stderr, /waited 1800 s for the pool worker to have enough available nodes without worker-1/);
@@ -404,7 +404,7 @@ describe("the eviction of a worker", () => {
     });
 });
 
-describe("a drain that does not end", () => {
+describe("a drain that times out", () => {
     const refused =
         'error when evicting pods/"db-0" -n "shop" (will retry after 5s): ' +
         "Cannot evict pod as it would violate the pod's disruption budget.";
@@ -413,7 +413,7 @@ describe("a drain that does not end", () => {
         "There are pending nodes to be drained:",
     ].join("\n");
 
-    it("names the pod, its budget and what it lacks", () => {
+    it("reports the pod, its PodDisruptionBudget and the healthy pod counts", () => {
         const { run } = evictWorker({
             " drain ": says(refused),
             "get poddisruptionbudgets": "printf '%s\\n' 'db 2 2 app=db,tier=data,' 'web 1 1 app=web,'",
@@ -428,19 +428,19 @@ describe("a drain that does not end", () => {
         assert.match(run.stderr, /repair: {2}free capacity on other nodes, add a replica, or relax the budget\n/);
     });
 
-    it("names a pod that takes too long to end", () => {
+    it("reports a pod that does not terminate", () => {
         const { run } = evictWorker({ " drain ": says(unfinished) });
 
         assert.match(run.stderr, /seen: {4}the drain of worker-1 timed out: pod batch\/job-x does not terminate\n/);
     });
 
-    it("gives kubectl's words when they are others", () => {
+    it("reports any other kubectl error verbatim", () => {
         const { run } = evictWorker({ " drain ": says("error: the server is on fire") });
 
         assert.match(run.stderr, /seen: {4}the drain of worker-1 timed out: error: the server is on fire\n/);
     });
 
-    it("leaves the Node, and lets it take pods again", () => {
+    it("keeps the Node and uncordons it", () => {
         const { node } = evictWorker({ " drain ": says(refused) });
 
         assert.deepEqual(changesOf(node), [
@@ -453,7 +453,7 @@ describe("a drain that does not end", () => {
         ]);
     });
 
-    it("leaves the cordon of somebody else", () => {
+    it("keeps someone else's cordon", () => {
         const { node } = evictWorker({ " drain ": says(refused), [cordon]: "echo worker-1true" });
 
         assert.deepEqual(changesOf(node), ["cordon worker-1", drain, drain]);
@@ -471,7 +471,7 @@ const cordon = "jsonpath={.metadata.name}{.spec.unschedulable}";
 const nodesOfPool = "get nodes";
 const record = "maxUnavailable-worker";
 
-/** The eviction of worker-1 from a pool of two, with a cluster that answers so. */
+/** Evicts worker-1 from a pool of two. `answers` overrides the kubectl stub. */
 function evictWorker(answers: Record<string, string> = {}): { node: FakeNode; run: Run } {
     const node = fakeNode();
     node.stub("kubectl", {
@@ -538,7 +538,7 @@ function nodeWith(
     return node;
 }
 
-/** What kubectl was told to change, from its verb on. */
+/** The mutating kubectl calls, from the verb on. */
 function changesOf(node: FakeNode): string[] {
     return node
         .calls("kubectl")

@@ -15,7 +15,7 @@ describe("import_images", () => {
         });
     });
 
-    it("imports what containerd lacks, from a mirror that is a folder of the machine", () => {
+    it("imports missing images from a file:// mirror", () => {
         node.stub("ctr", { "images list": `echo ${coredns}; echo ${kubeProxy}-rc.1` });
 
         const run = node.run(importing(kubeProxy, coredns), values(`file://${node.path("/opt/mirror")}`));
@@ -28,7 +28,7 @@ describe("import_images", () => {
         ]);
     });
 
-    it("imports nothing when containerd has all", () => {
+    it("imports nothing when containerd has all images", () => {
         node.stub("ctr", { "images list": `echo ${coredns}; echo ${kubeProxy}` });
 
         const run = node.run(importing(kubeProxy, coredns), values(`file://${node.path("/opt/mirror")}`));
@@ -46,7 +46,7 @@ describe("import_images", () => {
         });
     });
 
-    it("says which image the mirror lacks", () => {
+    it("reports which image the mirror lacks", () => {
         node.remove(`/opt/mirror/images/${kubeProxy}.tar`);
 
         const run = node.run(importing(kubeProxy), values(`file://${node.path("/opt/mirror")}`));
@@ -56,7 +56,7 @@ describe("import_images", () => {
         assert.match(run.stderr, /repair: {2}fill the mirror\n/);
     });
 
-    it("says that an import failed, once, with containerd's own words", () => {
+    it("reports a failed import once, with containerd's error", () => {
         node.stub("ctr", { "images import": "echo 'no space left on device' >&2; exit 1" });
 
         const run = node.run(importing(kubeProxy, coredns), values(`file://${node.path("/opt/mirror")}`));

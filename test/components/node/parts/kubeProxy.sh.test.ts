@@ -30,7 +30,7 @@ describe("the mode of kube-proxy", () => {
         node.stub("uname", "echo 6.12.1-amd64");
     });
 
-    it("is nftables where they work, when the cluster is made", () => {
+    it("is nftables in a new cluster that supports it", () => {
         assert.equal(choose({}).stdout, "mode: nftables\n");
     });
 
@@ -53,7 +53,7 @@ describe("the mode of kube-proxy", () => {
     ];
 
     without.forEach(({ title, stubs = {}, version = "1.37.1", reason }) => {
-        it(`is iptables where ${title}, and says so`, () => {
+        it(`is iptables if ${title}, and the reason is printed`, () => {
             Object.entries(stubs).forEach(([command, body]) => {
                 node.stub(command, body);
             });
@@ -66,7 +66,7 @@ describe("the mode of kube-proxy", () => {
     });
 
     ["nftables", "iptables"].forEach((mode) => {
-        it(`stays ${mode} in a cluster that has it, whatever this machine can`, () => {
+        it(`stays ${mode} in an existing cluster, whatever this machine supports`, () => {
             node.write("/etc/kubernetes/pulumi-kubeadm/member");
             node.stub("kubectl", `printf 'iptables:\\n  syncPeriod: 10s\\nmode: ${mode}\\n'`);
             node.stub("nft", "exit 1");
@@ -82,7 +82,7 @@ describe("the mode of kube-proxy", () => {
         assert.deepEqual(node.calls("nft"), []);
     });
 
-    it("has kube-proxy start again without its rules, and not before it had them", () => {
+    it("adds probes that restart kube-proxy if it loses its nftables rules, but not before it has them", () => {
         choose({});
 
         const [container] = (parse(node.read(probe)) as Patch).spec.template.spec.containers;
@@ -93,13 +93,13 @@ describe("the mode of kube-proxy", () => {
         assert.ok(container.startupProbe.failureThreshold > 100_000);
     });
 
-    it("is none where the pod network does its work", () => {
+    it("adds no probes if it is none", () => {
         choose({ mode: "none" });
 
         assert.equal(node.exists(probe), false);
     });
 
-    /** Prints the line of the configuration that has the mode, after what is said of it. */
+    /** Runs choose_kube_proxy_mode, then prints the configuration's mode line. */
     function choose({ mode = "auto", version = "1.37.1" }): Run {
         const values = {
             NODE: "control-plane-1",

@@ -15,7 +15,7 @@ const values = {
     DIRECT: ["api.example.com"],
 };
 
-/** What kubeadm 1.37 and the kubelet write, shortened, and the cause that is told. */
+/** Shortened output of kubeadm 1.37 and the kubelet, and the cause that is reported for it. */
 const failures: readonly { readonly title: string; readonly log: string; readonly cause: string }[] = [
     {
         title: "another cluster answers",
@@ -103,7 +103,7 @@ error: error execution phase kubelet-start: failed while waiting for the kubelet
     },
 ];
 
-describe("a kubeadm that fails", () => {
+describe("a failed kubeadm run", () => {
     failures.forEach(({ title, log, cause }) => {
         it(`is explained when ${title}`, () => {
             const run = failingKubeadm(log).run(join, values);
@@ -167,7 +167,7 @@ describe("a kubeadm that fails", () => {
         assert.equal(node.calls("kubeadm join").length, 3);
     });
 
-    it("leaves no mark that the machine is a member", () => {
+    it("does not mark the machine as a member", () => {
         const node = failingKubeadm("error: no");
 
         node.run(join, values);
@@ -177,7 +177,7 @@ describe("a kubeadm that fails", () => {
 });
 
 describe("the files for kubeadm", () => {
-    it("lie below /etc/kubernetes with their modes", () => {
+    it("are written under /etc/kubernetes with their modes", () => {
         const node = fakeNode();
 
         node.run(join, {
@@ -210,7 +210,7 @@ describe("the files for kubeadm", () => {
         ]);
     });
 
-    it("say nothing of cgroups on cgroup v2", () => {
+    it("include no cgroup patch on cgroup v2", () => {
         const node = fakeNode();
 
         node.run(join, values);

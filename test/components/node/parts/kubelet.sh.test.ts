@@ -20,7 +20,7 @@ describe("the kubelet of a control plane that is upgraded", () => {
         });
     });
 
-    it("comes while the static pods are away, and takes its configuration when they are back", () => {
+    it("is upgraded while the static pods are stopped, and reconfigured once they run again", () => {
         const run = node.settle();
 
         assert.equal(run.stderr, "");
@@ -36,7 +36,7 @@ describe("the kubelet of a control plane that is upgraded", () => {
     });
 
     for (const component of ["etcd", "kube-apiserver"] as const) {
-        it(`is the one before, as the API server is, when ${component} does not come up`, () => {
+        it(`is rolled back with the API server when ${component} does not come up`, () => {
             node.kubeadmWrites(component, manifest("broken"));
 
             const run = node.settle();
@@ -49,7 +49,7 @@ describe("the kubelet of a control plane that is upgraded", () => {
         });
     }
 
-    it("stays beside the new API server when the controller manager does not come up", () => {
+    it("stays upgraded, like the API server, when the controller manager does not come up", () => {
         node.kubeadmWrites("kube-controller-manager", manifest("broken"));
 
         const run = node.settle();
@@ -59,7 +59,7 @@ describe("the kubelet of a control plane that is upgraded", () => {
         assert.equal(node.read(record), "1.37.1\n");
     });
 
-    it("comes after the static pods where it does not run with the configuration before", () => {
+    it("is upgraded after the static pods if it does not run with the old configuration", () => {
         node.write(`${wanted}/kubelet.yaml`, "maxPods: 50\n");
         const isConfigured = `grep --quiet maxPods '${node.path("/var/lib/kubelet/config.yaml")}'`;
         node.stub("systemctl", {
@@ -76,7 +76,7 @@ describe("the kubelet of a control plane that is upgraded", () => {
         assert.equal(node.calls("systemctl restart kubelet").length, 3);
     });
 
-    it("goes back with the API server also where a run that was killed has exchanged it", () => {
+    it("is rolled back with the API server even if an interrupted run replaced it", () => {
         node.write(`${record}-before/program`, "of 1.36.4", 0o755);
         node.write(`${record}-before/version`, "1.36.4\n");
         node.write("/usr/local/bin/kubelet", "of 1.37.1", 0o755);
@@ -87,7 +87,7 @@ describe("the kubelet of a control plane that is upgraded", () => {
         assert.equal(node.read("/usr/local/bin/kubelet"), "of 1.36.4");
     });
 
-    it("is left to the end where nobody knows which one ran before", () => {
+    it("is upgraded last if its previous version is unknown", () => {
         node.remove(record);
 
         const run = node.settle();

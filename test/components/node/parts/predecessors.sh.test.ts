@@ -20,9 +20,9 @@ const values = {
 const others = ["control-plane-2-ia", "control-plane-3-ib"];
 const admission = "apply --server-side --field-manager pulumi-kubeadm --validate=false --filename -";
 
-/** A cluster while a machine comes in the place of another one. */
+/** The state of a cluster while a machine is being replaced. */
 interface Cluster {
-    /** Names of voters; the number of each is its id and the end of its address. */
+    /** Names of voting members. The position of each, from 1, is its ID and the last octet of its address. */
     readonly voters: readonly string[];
     /** Voters that do not answer. */
     readonly lost?: readonly string[];
@@ -32,17 +32,17 @@ interface Cluster {
     readonly admitted?: readonly string[];
 }
 
-describe("admit.sh of a machine that comes before the one in its place goes", () => {
+describe("admit.sh for a machine that is created before its predecessor is deleted", () => {
     const predecessor = "control-plane-1-i1";
 
-    it("leaves that one alone while its member of etcd is healthy", () => {
+    it("leaves the predecessor alone while its etcd member is healthy", () => {
         const { node, run } = admitIn({ voters: [predecessor, ...others] });
 
         assert.equal(run.status, 0, run.stderr);
         assert.deepEqual(changesOf(node), [admission]);
     });
 
-    it("takes that one out of etcd when it is lost, since etcd takes no new member meanwhile", () => {
+    it("removes a predecessor whose etcd member is down, since it blocks new members", () => {
         const { node, run } = admitIn({ voters: [predecessor, ...others], lost: [predecessor] });
 
         assert.equal(run.status, 0, run.stderr);
@@ -55,13 +55,13 @@ describe("admit.sh of a machine that comes before the one in its place goes", ()
         assert.match(run.stdout, /removing the replaced node control-plane-1-i1, whose etcd member is down\n/);
     });
 
-    it("does the same for one whose name has no word of its own", () => {
+    it("removes a failed predecessor whose name has no instance suffix", () => {
         const { node } = admitIn({ voters: ["control-plane-1", ...others], lost: ["control-plane-1"] });
 
         assert.ok(changesOf(node).includes("member remove 1"));
     });
 
-    it("takes no lost one out while another member is not healthy", () => {
+    it("does not remove a failed predecessor while another member is unhealthy", () => {
         const { node, run } = admitIn({ voters: [predecessor, ...others], lost: [predecessor, ...others.slice(1)] });
 
         assert.equal(run.status, 97);
@@ -73,7 +73,7 @@ describe("admit.sh of a machine that comes before the one in its place goes", ()
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("takes no lost one out that has another place, and waits until that has gone", () => {
+    it("waits for failed members that are not its predecessors, and does not remove them", () => {
         const elsewhere = ["control-plane-11-i1", "control-plane-2-i1", "control-plane-1-1"];
         const { node, run } = admitIn({ voters: [...elsewhere, ...others], lost: elsewhere });
 
@@ -82,14 +82,14 @@ describe("admit.sh of a machine that comes before the one in its place goes", ()
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("revokes the token of one that never ended its join, and takes out the learner that it left", () => {
+    it("revokes the token and removes the learner of a predecessor that never finished joining", () => {
         const { node, run } = admitIn({ voters: ["x", ...others], learners: [4], admitted: [predecessor] });
 
         assert.equal(run.status, 0, run.stderr);
         assert.deepEqual(changesOf(node), ["delete secret t1 --ignore-not-found", "member remove 4", admission]);
     });
 
-    it("waits for a machine in another place, and leaves its learner alone", () => {
+    it("waits for a joining machine that is not its predecessor, and leaves its learner alone", () => {
         const { node, run } = admitIn({ voters: ["x", ...others], learners: [4], admitted: ["control-plane-4-ic"] });
 
         assert.equal(run.status, 97);
@@ -97,7 +97,7 @@ describe("admit.sh of a machine that comes before the one in its place goes", ()
         assert.deepEqual(changesOf(node), []);
     });
 
-    it("asks for no predecessor of a worker, which is evicted when it goes", () => {
+    it("does not look for a worker's predecessor, which is evicted on deletion", () => {
         const { node, run } = admitIn({ voters: others }, { NODE: "worker-1-i2", PLACE: "worker-1", HAS_ETCD: false });
 
         assert.equal(run.status, 0, run.stderr);
@@ -108,7 +108,7 @@ describe("admit.sh of a machine that comes before the one in its place goes", ()
         );
     });
 
-    it("asks for none where a machine goes before another one comes", () => {
+    it("does not look for a predecessor if machines are deleted before they are replaced", () => {
         const { node, run } = admitIn({ voters: ["x", ...others], learners: [4] }, { NODE: "control-plane-1" });
 
         assert.equal(run.status, 0, run.stderr);
@@ -116,7 +116,7 @@ describe("admit.sh of a machine that comes before the one in its place goes", ()
     });
 });
 
-describe("the end of an admission where another machine comes before one goes", () => {
+describe("deleting an admission, with create-before-delete replacement,", () => {
     const own = "worker-1-i2";
     const cases: { title: string; nodes: readonly string[]; places: string; evicts: boolean }[] = [
         { title: "another machine came in its place", nodes: [own, "worker-1-i3"], places: "worker-1", evicts: true },
@@ -152,7 +152,7 @@ describe("the end of an admission where another machine comes before one goes", 
         });
     }
 
-    it("fails rather than guess when the cluster does not say", () => {
+    it("fails rather than guess when it cannot read the desired nodes", () => {
         const node = fakeNode();
         node.stub("kubectl", { "annotations.pulumi-kubeadm/machine": "echo i-2", "data.places": "exit 1" });
 
@@ -197,7 +197,7 @@ function admitIn(
     return { node, run: node.run(given["HAS_ETCD"] === false ? admitWithoutEtcd : admit, { ...values, ...given }) };
 }
 
-/** What kubectl was told to change, from its verb on. */
+/** The mutating kubectl calls, from the verb on. */
 function changesOf(node: FakeNode): string[] {
     return node.calls("kubectl").flatMap((line) => / ((?:apply|delete|member remove|drain) .*)$/.exec(line)?.[1] ?? []);
 }

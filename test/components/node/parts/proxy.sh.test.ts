@@ -5,7 +5,7 @@ import { scriptText } from "../../../support/programScripts";
 const direct = ["api.example.com", "network of 10.0.0.11", "10.244.0.0/16", "10.96.0.0/12", ".svc", ".cluster.local"];
 const proxy = "export https_proxy=http://proxy.example:3128";
 
-describe("a proxy that a machine has for its way out", () => {
+describe("a machine's egress proxy", () => {
     let node: FakeNode;
 
     beforeEach(() => {
@@ -13,7 +13,7 @@ describe("a proxy that a machine has for its way out", () => {
         node.stub("ip", "echo '2: eth0    inet 10.0.0.11/20 brd 10.0.15.255 scope global eth0'");
     });
 
-    it("is not asked for the cluster's own addresses", () => {
+    it("is bypassed for the cluster's own addresses", () => {
         const own = "api.example.com,10.0.0.0/20,10.244.0.0/16,10.96.0.0/12,.svc,.cluster.local";
 
         assert.equal(exceptions(proxy), `no_proxy=${own}\n`);
@@ -23,7 +23,7 @@ describe("a proxy that a machine has for its way out", () => {
         );
     });
 
-    it("stays as it is where nothing is missing, so that no static pod changes", () => {
+    it("keeps a complete no_proxy unchanged, so that no static pod changes", () => {
         [
             "example.com,10.0.0.0/8,svc,cluster.local,api.example.com",
             "*",
@@ -33,14 +33,14 @@ describe("a proxy that a machine has for its way out", () => {
         });
     });
 
-    it("is told of a network that another one only begins like", () => {
+    it("is bypassed for a CIDR that no_proxy only partly covers", () => {
         assert.match(
             exceptions(`${proxy} no_proxy=10.244.0.0/24`),
             /^no_proxy=10\.244\.0\.0\/24,.*,10\.244\.0\.0\/16,/,
         );
     });
 
-    it("is not made up where there is none", () => {
+    it("gets no exceptions if it is not set", () => {
         assert.equal(exceptions("export no_proxy=.corp"), "no_proxy=.corp\n");
         assert.equal(exceptions(":"), "");
     });

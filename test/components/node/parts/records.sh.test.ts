@@ -29,14 +29,14 @@ const addons = [
 ];
 const changed = { CONFIG: "kind: InitConfiguration\n---\nkind: ClusterConfiguration\nclusterName: other" };
 
-describe("what a cluster records of its configuration", () => {
+describe("the configuration stored in the cluster", () => {
     let node: RunningNode;
 
     beforeEach(() => {
         node = runningNode("control-plane", { ...allButControlPlane, ...staticPods });
     });
 
-    it("is brought to what is described once, after the static pods", () => {
+    it("is updated once, after the static pods", () => {
         node = runningNode("control-plane", allButControlPlane);
         node.kubeadmWrites("kube-apiserver", manifest("new"));
 
@@ -66,7 +66,7 @@ describe("what a cluster records of its configuration", () => {
         });
     }
 
-    it("is recorded although a connection breaks", () => {
+    it("is recorded despite a transient connection error", () => {
         node.stub("kubectl", { annotate: '(($(grep --count annotate "$LOG/calls") > 1))' });
 
         const run = node.settle(changed);
@@ -92,7 +92,7 @@ describe("what a cluster records of its configuration", () => {
         assert.deepEqual(records(), [upload, ...addons]);
     });
 
-    it("is not what only this node has: its own document", () => {
+    it("excludes the node's own InitConfiguration", () => {
         const own = "kind: InitConfiguration\nname: another";
 
         node.settle({
@@ -102,7 +102,7 @@ describe("what a cluster records of its configuration", () => {
         assert.deepEqual(records(), []);
     });
 
-    it("is that of kube-proxy too", () => {
+    it("includes kube-proxy's configuration", () => {
         const settings = kubeProxyConfiguration("iptables", { conntrack: { min: 0 } });
 
         node.settle({ CONFIG: `kind: InitConfiguration\n---\nkind: ClusterConfiguration\n---\n${settings}` });
@@ -112,14 +112,14 @@ describe("what a cluster records of its configuration", () => {
     });
 
     ["corednsdeployment", "kubeproxydaemonset"].forEach((target) => {
-        it(`is the ${target} that patches make: once for each change of them`, () => {
+        it(`is applied once for each change to a ${target} patch`, () => {
             assert.deepEqual(recordsAfter({ [`${target}.yaml`]: "spec: { minReadySeconds: 1 }" }), [upload, ...addons]);
             assert.deepEqual(recordsAfter({ [`${target}.yaml`]: "spec: { minReadySeconds: 2 }" }), [upload, ...addons]);
             assert.deepEqual(recordsAfter({ [`${target}.yaml`]: "spec: { minReadySeconds: 2 }" }), []);
         });
     });
 
-    it("keeps lookups on their node while kube-proxy restarts, where they were so before", () => {
+    it("restores kube-dns's PreferSameNode, if it was set, before kube-proxy restarts", () => {
         const steps = (): string[] =>
             node.calls().flatMap((line) => /addon [a-z-]+|patch service kube-dns .*/.exec(line) ?? []);
         recordsAfter({ "corednsdeployment.yaml": "spec: { minReadySeconds: 1 }" });
@@ -135,17 +135,17 @@ describe("what a cluster records of its configuration", () => {
         ]);
     });
 
-    it("is without a patch when that is taken away", () => {
+    it("is applied again when an addon patch is removed", () => {
         recordsAfter({ "corednsdeployment.yaml": "spec: { minReadySeconds: 1 }" });
 
         assert.deepEqual(recordsAfter({}), [upload, ...addons]);
     });
 
-    it("has nothing of patches for a node's own pods and kubelet", () => {
+    it("excludes patches for static pods and the kubelet", () => {
         assert.deepEqual(recordsAfter({ "kube-scheduler.yaml": "{}", "kubeletconfiguration.yaml": "{}" }), []);
     });
 
-    it("lacks the addons until all API servers have the version", () => {
+    it("is not applied to the addons until all API servers are upgraded", () => {
         node.write(`${cluster}/version`, '{\n  "gitVersion": "v1.36.4"\n}\n');
 
         const run = node.settle(changed);
@@ -158,7 +158,7 @@ describe("what a cluster records of its configuration", () => {
         assert.deepEqual(records(), [upload, upload, ...addons]);
     });
 
-    it("gets the addons when another API server answers only when it is asked again", () => {
+    it("is applied to the addons if another API server answers only on a retry", () => {
         node.write(down, "10.0.0.12:6443/version");
 
         const run = node.settle(changed, `sleep() { rm ${down}; }`);
@@ -181,7 +181,7 @@ describe("what a cluster records of its configuration", () => {
     ];
 
     silent.forEach(({ title, part, seen }) => {
-        it(`is not taken for complete while ${title}: nobody would bring the addons later`, () => {
+        it(`is not marked complete while ${title}, so that the next run updates the addons`, () => {
             node.write(down, part);
 
             const run = node.settle(changed);
@@ -196,7 +196,7 @@ describe("what a cluster records of its configuration", () => {
         });
     });
 
-    it("has kube-proxy restarted when its configuration has changed", () => {
+    it("restarts kube-proxy when its configuration has changed", () => {
         node.write(`${wanted}/kube-proxy`, "mode: nftables");
 
         node.settle(changed);
@@ -204,7 +204,7 @@ describe("what a cluster records of its configuration", () => {
         assert.deepEqual(restarts().length, 1);
     });
 
-    it("has kube-proxy restarted when an interrupted run has not", () => {
+    it("restarts kube-proxy if an interrupted run did not", () => {
         node.write(`${wanted}/kube-proxy`, "mode: nftables");
         node.write(down, "rollout");
         assert.notEqual(node.settle(changed).status, 0);
@@ -223,7 +223,7 @@ describe("what a cluster records of its configuration", () => {
         assert.deepEqual(restarts(), []);
     });
 
-    it("leaves kube-proxy alone when all of its pods are others anyway", () => {
+    it("does not restart kube-proxy when its DaemonSet rolls out anyway", () => {
         node.write(`${wanted}/kube-proxy`, "mode: nftables");
         node.write(`${wanted}/generation`, "2");
 
@@ -232,7 +232,7 @@ describe("what a cluster records of its configuration", () => {
         assert.deepEqual(restarts(), []);
     });
 
-    it("has no kube-proxy where the pod network does its work", () => {
+    it("deletes kube-proxy with kubeProxyMode none", () => {
         const run = node.settle({ ...changed, KUBE_PROXY_MODE: "none" });
 
         assert.equal(run.stderr, "");
@@ -240,7 +240,7 @@ describe("what a cluster records of its configuration", () => {
         assert.match(node.calls("kubectl").join("\n"), /delete daemonset,configmap kube-proxy --ignore-not-found/);
     });
 
-    /** What settling with these patches tells kubeadm about the cluster's records. */
+    /** Runs the settle step with these patches, and returns its kubeadm upload and addon calls. */
     function recordsAfter(files: Readonly<Record<string, string>>): string[] {
         const before = records().length;
         const names = Object.keys(files);

@@ -21,7 +21,7 @@ import { nothing } from "../../../support/withFunctions";
 const old = { etcd: "old", "kube-apiserver": "old", "kube-controller-manager": "old", "kube-scheduler": "old" };
 const log = "/var/log/pods/kube-system_kube-apiserver-control-plane-1_1/kube-apiserver/0.log";
 
-describe("the static pods of a control plane that is settled", () => {
+describe("a control plane's static pods, in the settle step,", () => {
     let node: RunningNode;
 
     beforeEach(() => {
@@ -85,7 +85,7 @@ describe("the static pods of a control plane that is settled", () => {
         });
     });
 
-    it("stay away together until the kubelet has forgotten them", () => {
+    it("all stay stopped until the kubelet has forgotten them", () => {
         node = runningNode("control-plane", {
             ...allButControlPlane,
             ...nothing("print_certificate_expiry", "reconcile_cluster_config"),
@@ -100,7 +100,7 @@ describe("the static pods of a control plane that is settled", () => {
         ]);
     });
 
-    it("lose the files for flags that only what ran before has seen", () => {
+    it("have files deleted that only their previous flags used", () => {
         node.write(`${state}/files/before/audit.yaml`);
 
         const run = node.settle({
@@ -130,7 +130,7 @@ describe("the static pods of a control plane that is settled", () => {
         { title: "not taken for a flag of the API server", changed: "kube-apiserver", expected: [] },
     ];
     snapshots.forEach(({ title, changed, version, expected }) => {
-        it(`have a snapshot of etcd before them, ${title}`, () => {
+        it(`restart, with a prior etcd snapshot ${title}`, () => {
             node.write(`${manifests}/${changed}.yaml`, manifest("old", version));
             node.write(`${wanted}/renewed/pki/etcd/server.crt`, certificate("2999-01-01"));
             node.kubeadmWrites(changed, manifest("new"));
@@ -142,7 +142,7 @@ describe("the static pods of a control plane that is settled", () => {
         });
     });
 
-    describe("of another version", () => {
+    describe("during an upgrade", () => {
         const image = "registry.k8s.io/x:v1.37.1";
         const registries = { MIRROR: "https://mirror.example" };
         const pulls = () => node.kubeadm().filter((line) => line === "config images pull").length;
@@ -165,7 +165,7 @@ describe("the static pods of a control plane that is settled", () => {
             assert.equal(pulls(), 1);
         });
 
-        it("have images pulled that kubeadm does not know of, as containerd pulls them, before they start", () => {
+        it("have custom images pulled with containerd's registry configuration", () => {
             const own = "registry.example/etcd:3.6.15";
             node.kubeadmWrites("etcd", `spec:\n  containers:\n  - image: ${own}\n`);
 
@@ -176,7 +176,7 @@ describe("the static pods of a control plane that is settled", () => {
             );
         });
 
-        it("stay as they are when an image cannot be pulled, and that and its registry are named", () => {
+        it("stay unchanged when an image cannot be pulled, and the error names image and registry", () => {
             const words = `error: failed to pull image "${image}": failed to do request: Head "https://registry.k8s.io/v2/x": i/o timeout`;
             node.write(refusal, `${words}\n`);
 
@@ -195,20 +195,20 @@ describe("the static pods of a control plane that is settled", () => {
             );
         });
 
-        it("pull nothing that is there", () => {
+        it("pull no image that is already present", () => {
             node.write(images, `registry.k8s.io/pause:3.10.2\n${image}\n`);
 
             assert.equal(node.settle(registries).stderr, "");
             assert.equal(pulls(), 0);
         });
 
-        it("pull nothing where images come from a mirror that is a folder of the machine", () => {
+        it("pull nothing with a file:// mirror", () => {
             assert.equal(node.settle().stderr, "");
             assert.equal(pulls(), 0);
         });
     });
 
-    it("have nothing pulled for a flag", () => {
+    it("pull no images for a flag change", () => {
         node.write(images, "registry.k8s.io/x:v1.37.1\n");
         node.kubeadmWrites("kube-scheduler", manifest("new"));
 
@@ -231,7 +231,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.running(), old);
     });
 
-    it("do not restart for how etcd found the other members when it was new", () => {
+    it("do not restart if only etcd's --initial-cluster flags differ", () => {
         const lines = "    - --initial-cluster=a=https://10.0.0.11:2380\n    - --initial-cluster-state=existing\n";
         node.write(`${manifests}/etcd.yaml`, `${manifest("old")}${lines}`);
 
@@ -241,7 +241,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.match(node.read(`${manifests}/etcd.yaml`), /initial-cluster-state=existing/);
     });
 
-    it("stay when another control plane is not ready: etcd could lose its quorum", () => {
+    it("do not restart when another control plane is not ready, since etcd could lose its quorum", () => {
         node.kubeadmWrites("etcd", manifest("new"));
         node.write(down, "10.0.0.13:6443/readyz");
 
@@ -260,7 +260,7 @@ describe("the static pods of a control plane that is settled", () => {
         );
     });
 
-    it("stay when the cluster does not say which other control planes there are", () => {
+    it("do not restart when the other control planes cannot be listed", () => {
         node.kubeadmWrites("etcd", manifest("new"));
         node.write(down, "get nodes");
 
@@ -270,7 +270,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.running(), old);
     });
 
-    it("restart where no API server answers, for it may be the only one that is to be repaired", () => {
+    it("restart if no API server answers, since the broken one may be the only one", () => {
         node.write(`${manifests}/kube-apiserver.yaml`, manifest("broken"));
         node.write(down, "get nodes");
 
@@ -305,7 +305,7 @@ describe("the static pods of a control plane that is settled", () => {
     ];
 
     quorums.forEach(({ title, members, silent = "nothing", seen }) => {
-        it(`stay, with a snapshot of what is there, when ${title}`, () => {
+        it(`do not restart, though a snapshot is taken, when ${title}`, () => {
             node.kubeadmWrites("etcd", manifest("new"));
             node.write(`${cluster}/members`, members);
             node.write(down, silent);
@@ -320,7 +320,7 @@ describe("the static pods of a control plane that is settled", () => {
         });
     });
 
-    it("restart when the control plane that was away is a member of etcd again", () => {
+    it("restart once the missing control plane has rejoined etcd", () => {
         node.kubeadmWrites("etcd", manifest("new"));
         const isBack = `[[ $(grep -c 'member list' "$LOG/calls") -lt 3 ]] || echo '${etcdMembers(13)}'`;
         node.stub("etcdctl", { "member list": `printf '${etcdMembers(11, 12)}'; ${isBack}` });
@@ -338,7 +338,7 @@ describe("the static pods of a control plane that is settled", () => {
     ];
 
     sizes.forEach(({ title, members, declared }) => {
-        it(`restart where the control plane ${title}`, () => {
+        it(`restart if the control plane ${title}`, () => {
             node.kubeadmWrites("etcd", manifest("new"));
             node.write(`${cluster}/members`, members);
             node.write(`${cluster}/declared`, declared);
@@ -348,7 +348,7 @@ describe("the static pods of a control plane that is settled", () => {
         });
     });
 
-    it("restart where its own member of etcd is down, whatever the others are", () => {
+    it("restart without a quorum check if the local etcd member is down", () => {
         node.write(`${manifests}/etcd.yaml`, manifest("broken"));
         node.write(`${cluster}/members`, etcdMembers(11, 12));
 
@@ -359,7 +359,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.calls("etcdctl"), []);
     });
 
-    it("run as before, all of them, when one does not come up, and its last words are told", () => {
+    it("are all rolled back when one does not come up, and its log is shown", () => {
         node.kubeadmWrites("kube-apiserver", manifest("broken"));
         node.kubeadmWrites("kube-scheduler", manifest("new"));
         node.write(log, "I1 starting\nE2 unknown flag: --flag\n");
@@ -375,7 +375,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.running(), old);
     });
 
-    it("are not waited for when the kubelet has seen them end again and again", () => {
+    it("fail without the full wait when they crash-loop", () => {
         const journal = (component: string, ...pauses: readonly string[]) => {
             const lines = pauses.map((pause) => `back-off ${pause} restarting failed container=${component} pod=x`);
             node.stub("journalctl", `case $line in *kubelet*) echo '${lines.join("\n")}' ;; esac`);
@@ -385,7 +385,7 @@ describe("the static pods of a control plane that is settled", () => {
 
         const waited = /waited 300 s for kube-apiserver to be healthy/;
         assert.match(journal("kube-scheduler", "10s", "20s", "40s"), waited);
-        // Of ends before: the kubelet remembers them for ten minutes.
+        // Back-off from earlier crashes, which the kubelet remembers for ten minutes.
         assert.match(journal("kube-apiserver", "5m0s", "5m0s", "5m0s"), waited);
         const seen = journal("kube-apiserver", "10s", "20s", "40s");
         assert.doesNotMatch(seen, waited);
@@ -393,7 +393,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.running(), old);
     });
 
-    it("run as before when etcd does not answer the API server, and no flag is blamed", () => {
+    it("are rolled back when etcd does not answer the API server, and no flag is blamed", () => {
         node.kubeadmWrites("kube-apiserver", manifest("new"));
         node.stub("curl", {
             "127.0.0.1:6443/readyz": "printf '[+]ping ok\\n[-]etcd failed: reason withheld\\n500'",
@@ -411,7 +411,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.running(), old);
     });
 
-    it("run as described when what did not come up is set right", () => {
+    it("are updated once a broken manifest is fixed", () => {
         node.kubeadmWrites("kube-apiserver", manifest("broken"));
         assert.match(node.settle().stderr, /manifest: no log output\n/);
         node.kubeadmWrites("kube-apiserver", manifest("new"));
@@ -433,7 +433,7 @@ describe("the static pods of a control plane that is settled", () => {
     ];
 
     interrupted.forEach(({ away, expected }) => {
-        it(`run again, first as before, when a run was killed that had taken ${away.join(" and ")} away`, () => {
+        it(`are restored, then updated, after an interrupted run stopped ${away.join(" and ")}`, () => {
             away.forEach((component) => {
                 node.remove(`${manifests}/${component}.yaml`);
                 node.write(`${state}/replaced/${component}.yaml`, manifest("older"));
@@ -453,7 +453,7 @@ describe("the static pods of a control plane that is settled", () => {
         });
     });
 
-    it("run as before, when a run was killed that had taken one away, where that is what is described", () => {
+    it("are only restored if an interrupted run stopped one that is up to date", () => {
         node.remove(`${manifests}/kube-scheduler.yaml`);
         node.write(`${state}/replaced/kube-scheduler.yaml`, manifest("old"));
 
@@ -468,7 +468,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.equal(node.exists(`${state}/replaced/kube-scheduler.yaml`), false);
     });
 
-    it("stay, when a run was killed that had started them, and what ran before is never put back", () => {
+    it("are never rolled back to a stale manifest from an interrupted run", () => {
         node.write(`${state}/replaced/etcd.yaml`, manifest("older"));
 
         assert.equal(node.settle().stderr, "");
@@ -478,7 +478,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.running(), old);
     });
 
-    it("fail, as often as they are settled, when a run was killed that had started one which is not healthy", () => {
+    it("fail on every run until fixed, if an interrupted run started an unhealthy one", () => {
         node.write(`${state}/replaced/kube-apiserver.yaml`, manifest("old"));
         node.write(`${manifests}/kube-apiserver.yaml`, manifest("broken"));
         node.kubeadmWrites("kube-apiserver", manifest("broken"));
@@ -494,7 +494,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.running(), { ...old, "kube-apiserver": "new" });
     });
 
-    it("do not start before the kubelet has removed what ran", () => {
+    it("do not start before the kubelet has removed the old pod", () => {
         node.kubeadmWrites("kube-scheduler", manifest("new"));
         node.stub("systemctl");
 
@@ -509,7 +509,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.running(), old);
     });
 
-    it("run as before when the step runs into its time limit in between", () => {
+    it("are rolled back when the step times out during the restart", () => {
         node.kubeadmWrites("kube-apiserver", manifest("new"));
         node.kubeadmWrites("kube-scheduler", manifest("new"));
         node.stub("systemctl", { "is-active --quiet kubepods": 'kill -TERM "$SCRIPT"' });
@@ -521,7 +521,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.running(), old);
     });
 
-    it("run as before when a command fails in between", () => {
+    it("are rolled back, unless already started, when a command fails during the restart", () => {
         node.kubeadmWrites("kube-apiserver", manifest("new"));
         node.kubeadmWrites("kube-scheduler", manifest("new"));
         node.stub("cp", { "kube-scheduler.new": "exit 1", "": 'exec "$TOOLS/cp" "$@"' });
@@ -532,7 +532,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.running(), { ...old, "kube-apiserver": "new" });
     });
 
-    it("run as described when the connection breaks in between", () => {
+    it("finish updating when the connection drops during the restart", () => {
         node.kubeadmWrites("kube-apiserver", manifest("new"));
         node.kubeadmWrites("kube-scheduler", manifest("new"));
 
@@ -541,7 +541,7 @@ describe("the static pods of a control plane that is settled", () => {
         assert.deepEqual(node.running(), { ...old, "kube-apiserver": "new", "kube-scheduler": "new" });
     });
 
-    it("are not taken for ended while containerd does not answer", () => {
+    it("are not treated as stopped while containerd does not answer", () => {
         node.kubeadmWrites("kube-scheduler", manifest("new"));
         node.stub("ctr", {
             "images list": "echo registry.k8s.io/pause:3.10.2",
