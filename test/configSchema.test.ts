@@ -10,7 +10,7 @@ import { keys } from "../config/keys";
 import { textsOf } from "./support/configOf";
 
 describe("the keys of the configuration", () => {
-    it("are described in Pulumi.yaml as npm run fix writes it", () => {
+    it("are up to date in Pulumi.yaml; else run npm run fix", () => {
         const { config } = parse(textOf("Pulumi.yaml")) as { readonly config: Record<string, unknown> };
         // `pulumi new` records the project's template in this key.
         delete config["pulumi:tags"];
@@ -18,19 +18,19 @@ describe("the keys of the configuration", () => {
         assert.deepEqual(config, schema());
     });
 
-    it("are the list of docs/configuration.md as npm run fix writes it", () => {
+    it("are up to date in docs/configuration.md; else run npm run fix", () => {
         const [, written] = /^(- \*\*`.*?\n)\n/ms.exec(textOf("docs/configuration.md")) ?? [];
 
         assert.equal(written, list());
     });
 
-    it("are the arguments of KubeadmCluster as npm run fix writes them", () => {
+    it("are up to date in KubeadmClusterArgs; else run npm run fix", () => {
         const [, written] = /KubeadmClusterArgs \{\n(.*?)^\}/ms.exec(textOf("components/kubeadmCluster/args.ts")) ?? [];
 
         assert.equal(written, argumentTypes());
     });
 
-    it("have the same values where the engine gives the defaults and where nobody does", () => {
+    it("have the same defaults with and without the engine", () => {
         const defaults = Object.entries(schema()).map(([key, each]): [string, unknown] => [key, each.default]);
 
         assert.deepEqual(
@@ -39,14 +39,14 @@ describe("the keys of the configuration", () => {
         );
     });
 
-    it("have no types in Pulumi.yaml, by which the engine would refuse an empty value or a text for a list", () => {
+    it("have no types in Pulumi.yaml, which would make the engine refuse an empty value or a string for a list", () => {
         assert.deepEqual(
             Object.entries(schema()).filter(([, each]) => "type" in each),
             [],
         );
     });
 
-    it("have examples that they take", () => {
+    it("have valid examples", () => {
         for (const [name, { example, read }] of Object.entries<Key>(keys)) {
             const { [name]: text = "" } = textsOf({ [name]: example === undefined ? "" : (parse(example) as unknown) });
             assert.doesNotThrow(() => text === "" || read(text), `the example of ${name}`);

@@ -21,7 +21,7 @@ describe("the example stacks of platform aws", () => {
         assert.deepEqual(config.awsVpc, { cidr: "10.20.0.0/16", nat: "single" });
     });
 
-    it("production has external etcd, a way out in each zone, and spot for batch jobs alone", () => {
+    it("production has external etcd, a NAT gateway per zone, and Spot Instances only for batch jobs", () => {
         const config = exampleStack("production");
 
         assert.deepEqual(etcdNames(config), ["etcd-1", "etcd-2", "etcd-3"]);

@@ -20,7 +20,7 @@ describe("the program", () => {
         Error.stackTraceLimit = stackTraceLimit;
     });
 
-    it("keeps no stack traces, unless Node is told to", async () => {
+    it("disables stack traces, unless a custom limit is set", async () => {
         await stack({ controlPlaneNodes: "1" });
 
         const limits = [];
@@ -52,16 +52,16 @@ describe("the program", () => {
             [loaded, end] = await Promise.all([readAll(child.stdout), once(child, "exit")]);
         });
 
-        it("ends when nobody reads what it says, as when its engine was killed", () => {
+        it("exits when its stderr is closed, as when the engine is killed", () => {
             assert.deepEqual(end, [1, null]);
         });
 
-        it("loads the provider of AWS only where it is used", () => {
+        it("does not load the AWS provider on import", () => {
             assert.equal(loaded, "0\n");
         });
     });
 
-    it("gives the outputs that people and other stacks use", async () => {
+    it("returns the outputs that users and other stacks need", async () => {
         await stack({ controlPlaneNodes: "1" });
 
         const outputs = await program();
@@ -109,7 +109,7 @@ describe("the program", () => {
         assert.equal(admissions?.["control-plane-2"]?.keyVersion, 1);
     });
 
-    it("accepts the facts that it gave", async () => {
+    it("accepts the facts output of its previous update", async () => {
         await stack({ controlPlaneNodes: "1" });
         const facts = await lastFacts();
 
@@ -118,7 +118,7 @@ describe("the program", () => {
         await assert.doesNotReject(program());
     });
 
-    it("remembers the day on which certificates were found to be due, and renews them for it", async () => {
+    it("records the day on which certificates were found due, and passes it to the renewal", async () => {
         await stack({ controlPlaneNodes: "1" });
         const facts = await lastFacts();
 
@@ -147,7 +147,7 @@ describe("the program", () => {
         assert.notEqual(due.revisions, recent.revisions);
     });
 
-    it("admits nodes again until an update is completed, and then leaves it at that", async () => {
+    it("readmits nodes until an update completes, and not afterwards", async () => {
         const first = await stack({ controlPlaneNodes: "1" });
         const facts = await lastFacts();
         const again = await stack({ controlPlaneNodes: "1" });
@@ -161,7 +161,7 @@ describe("the program", () => {
         assert.equal(left, admitted);
     });
 
-    it("knows the nodes of the last update, which an update disturbs in turn", async () => {
+    it("rolls out existing workers after the control plane", async () => {
         await stack({ controlPlaneNodes: "1" });
         const facts = await lastFacts();
 
@@ -172,7 +172,7 @@ describe("the program", () => {
         assert.ok(options.dependsOn.some((urn) => urn.endsWith("::control-plane-1-membership")));
     });
 
-    it("gives what is put into replace another machine, and not a second time", async () => {
+    it("replaces the machines listed in replace only once", async () => {
         const replace = '["worker-1", "load-balancer"]';
         await stack({ controlPlaneNodes: "1" });
         const before = await lastFacts();
@@ -186,7 +186,7 @@ describe("the program", () => {
         assert.deepEqual(again, after);
     });
 
-    it("restores a snapshot when its path is put into restoreFrom, and not a second time", async () => {
+    it("restores the snapshot in restoreFrom only once", async () => {
         const restoreFrom = snapshotFile(snapshot());
         await stack({ controlPlaneNodes: "1" });
         const before = await lastFacts();
@@ -210,7 +210,7 @@ describe("the program", () => {
         assert.deepEqual(taken.restore, { ...after.restore, from: "" });
     });
 
-    it("refuses a snapshot that is not whole before it registers anything", async () => {
+    it("refuses a missing snapshot before it registers anything", async () => {
         const engine = await stack({ controlPlaneNodes: "1", restoreFrom: "/nowhere/etcd.db" });
 
         await assert.rejects(
@@ -220,7 +220,7 @@ describe("the program", () => {
         assert.deepEqual(await engine.resources(), []);
     });
 
-    it("remembers the hosts of machines whose names do not say them", async () => {
+    it("keeps the addresses of a pool's machines when another pool is added", async () => {
         await stack({ controlPlaneNodes: "1", workerPools: '{"gpu":{"count":1}}' });
         const facts = await lastFacts();
 
@@ -231,7 +231,7 @@ describe("the program", () => {
         assert.deepEqual((await engine.resource("machines-gpu-1")).inputs.triggers, ["172.30.0.40", ""]);
     });
 
-    it("refuses a change before it registers anything", async () => {
+    it("refuses an unsupported change before it registers anything", async () => {
         await stack({ controlPlaneNodes: "1" });
         const facts = await lastFacts();
 
@@ -241,7 +241,7 @@ describe("the program", () => {
         assert.deepEqual(await engine.resources(), []);
     });
 
-    it("refuses a configuration before it registers anything", async () => {
+    it("refuses an invalid configuration before it registers anything", async () => {
         const engine = await stack({ controlPlaneNodes: "2" });
 
         await assert.rejects(program(), /^Error: Pulumi\.stack\.yaml has 1 problem:\n {2}controlPlaneNodes: 2/);
@@ -259,12 +259,12 @@ async function admissionOfWorker(engine: MockPulumi): Promise<string | undefined
     return /^ADMISSION='(.*)'$/m.exec(String(inputs.stdin))?.[1];
 }
 
-/** The facts that the program gives once all of its nodes are members. */
+/** Runs the program and returns its facts output, which resolves once all nodes have joined. */
 async function lastFacts(): Promise<ClusterFacts> {
     return (await valueOf((await program()).facts)) as ClusterFacts;
 }
 
-/** A stack with this configuration, whose last update gave these outputs. */
+/** Mocks a stack with this configuration and these outputs from its last update. */
 async function stack(config: Record<string, string>, outputs: Record<string, unknown> = {}): Promise<MockPulumi> {
     const engine = await mockPulumi({
         outputs: clusterOutputs,

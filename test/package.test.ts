@@ -121,7 +121,7 @@ describe("the package", () => {
         itWorksIn(() => project);
     });
 
-    /** Creates a project whose node_modules links to the package's dependencies and its required peer, but not to @pulumi/aws. */
+    /** Creates a project with links to the package's dependencies and its required peer, but not to @pulumi/aws. */
     function newProject(name: string, omitted: readonly string[]): string {
         const project = join(folder, name);
         const packages = [...Object.keys(manifest.dependencies), "@pulumi/pulumi"];

@@ -10,9 +10,9 @@ import { savedKeys } from "./support/savedKeys";
 import { snapshot, snapshotFile } from "./support/snapshot";
 
 /**
- * Prints every resource of one stack of each kind: type, name, and a checksum of its parent, inputs and options. What a
- * change of the program leaves alone has the same lines before and after it; a line that differs is a step that runs in the
- * next update of running clusters. With a name as argument it prints the resource of this name whole.
+ * Prints every resource of one stack of each kind: type, name, and a checksum of its parent, inputs and options.
+ * Compare the output before and after a code change: each line that differs is a step that runs in the next update of
+ * existing clusters. Given a resource name as argument, prints that resource in full.
  */
 const hosts = JSON.stringify(
     hostsOf(["load-balancer", "control-plane-1", "control-plane-2", "control-plane-3", "worker-1", "worker-2"]),
@@ -60,7 +60,7 @@ async function resourcesOf(
 
 function print(kind: string, resources: readonly RegisteredResource[], wanted?: string, file = ""): void {
     for (const { type, name, parent, inputs, options } of resources) {
-        // A snapshot lies in another folder each time.
+        // The snapshot's temporary folder differs between runs.
         const text = JSON.stringify({ parent, inputs, options }, null, 2).replaceAll(file === "" ? "\0" : file, "FILE");
         if (wanted === undefined) {
             console.log([kind, type, name, createHash("sha256").update(text).digest("hex").slice(0, 16)].join("  "));

@@ -6,16 +6,16 @@ describe("the scripts for machines", () => {
         const text = scriptText(file);
         const [shebang, sentence] = text.split("\n");
 
-        it(`${file} begins with bash and a sentence`, () => {
+        it(`${file} begins with a bash shebang and a one-line description`, () => {
             assert.equal(shebang, "#!/usr/bin/env bash");
             assert.match(sentence ?? "", /^# [a-zA-Z].*\.$/);
         });
 
-        it(`${file} has no install read a pipe, which fails with uutils coreutils`, () => {
+        it(`${file} does not pipe into install, which fails with uutils coreutils`, () => {
             assert.doesNotMatch(text, /\binstall\b.*\/dev\/(stdin|fd)/);
         });
 
-        it(`${file} declares the values that it uses`, () => {
+        it(`${file} declares the variables that it uses`, () => {
             const used = [...text.matchAll(/\$\{?#?([A-Z][A-Z0-9_]+)/g)].map(([, name = ""]) => name);
 
             assert.deepEqual(
@@ -36,7 +36,7 @@ describe("the scripts for machines", () => {
 
 describe("the parts of a script", () => {
     scriptFiles().forEach(([file = "", ...shared]) => {
-        it(`define no function of ${file} twice, with ${String(shared.length)} of them`, () => {
+        it(`define no function twice in ${file} and its ${String(shared.length)} shared parts`, () => {
             const names = ["prelude.sh", ...shared, file].flatMap(functionsOf);
 
             assert.deepEqual(
@@ -58,7 +58,7 @@ const assigned =
     "AWS_EC2_METADATA_SERVICE_ENDPOINT AWS_ENDPOINT_URL_SSM AWS_ENDPOINT_URL_AUTO_SCALING DEBIAN_FRONTEND " +
     "KUBELET_KUBECONFIG_ARGS KUBELET_CONFIG_ARGS KUBELET_KUBEADM_ARGS";
 
-/** Names that a script may use: those it declares, with all that it is rendered with, and those that are always there. */
+/** Variables that a script may use: predefined ones, and those declared by it or by files rendered with it. */
 function declared(file: string): ReadonlySet<string> {
     const rendered = scriptFiles().filter((files) => files.includes(file));
     const texts = ["prelude.sh", file, ...rendered.flat()].map(scriptText);

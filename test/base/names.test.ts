@@ -9,7 +9,7 @@ const qualifiedName = fc
     .map(([first, between, last]) => first + between.join("") + last);
 
 describe("keyProblem", () => {
-    it("takes every name that Kubernetes takes, with and without a prefix", () => {
+    it("accepts valid Kubernetes names, with and without a prefix", () => {
         fc.assert(
             fc.property(qualifiedName, (name) => {
                 assert.equal(keyProblem(name), undefined);
@@ -18,7 +18,7 @@ describe("keyProblem", () => {
         );
     });
 
-    it("refuses every name with a character that Kubernetes does not take", () => {
+    it("refuses names with an invalid character", () => {
         fc.assert(
             fc.property(qualifiedName, fc.constantFrom(...Array.from(" :=@#$é\n")), (name, character) => {
                 assert.notEqual(keyProblem(name + character + name), undefined);
@@ -35,7 +35,7 @@ describe("keyProblem", () => {
 });
 
 describe("valueProblem", () => {
-    it("takes nothing at all, and what keys may be", () => {
+    it("accepts an empty value, and any valid key without a prefix", () => {
         assert.equal(valueProblem(""), undefined);
         fc.assert(
             fc.property(qualifiedName, (value) => {
@@ -78,13 +78,13 @@ describe("hosts", () => {
 });
 
 describe("nearest", () => {
-    it("finds a slip of the finger, and nothing for another word", () => {
+    it("suggests a name for a typo, and none for an unrelated word", () => {
         assert.equal(nearest("podsubnet", ["podSubnet", "serviceSubnet"]), "podSubnet");
         assert.equal(nearest("controlPlanes", ["controlPlaneNodes", "cni"]), "controlPlaneNodes");
         assert.equal(nearest("zzz", ["cni", "nodes"]), undefined);
     });
 
-    it("measures the same distance both ways, and none from a word to itself", () => {
+    it("uses a distance that is symmetric, and 0 only for equal words", () => {
         fc.assert(
             fc.property(fc.string({ maxLength: 12 }), fc.string({ maxLength: 12 }), (a, b) => {
                 assert.equal(distance(a, b), distance(b, a));

@@ -12,7 +12,7 @@ const modules = join(offline, "modules");
 const versions = readdirSync(modules).flatMap((name) => /^kubernetes-(.*)$/.exec(name)?.slice(1) ?? []);
 
 describe("downloads", () => {
-    it("names the file of each program at its publisher", () => {
+    it("returns the upstream path of each binary", () => {
         const paths = downloads("1.37.1", "arm64").map(({ name, path }) => `${name} ${path}`);
 
         assert.deepEqual(paths, [
@@ -26,7 +26,7 @@ describe("downloads", () => {
         ]);
     });
 
-    it("gives the pinned checksum of a file that has one", () => {
+    it("returns the pinned checksum of a file that has one", () => {
         const pinned = downloads("1.36.4", "amd64").map(({ name, sha256 }) => [name, sha256?.slice(0, 8)]);
 
         assert.deepEqual(pinned, [
@@ -40,13 +40,13 @@ describe("downloads", () => {
         ]);
     });
 
-    it("takes the etcd release of the Kubernetes minor", () => {
+    it("uses the etcd release of the Kubernetes minor", () => {
         const etcd = downloads("1.35.8", "amd64").find(({ name }) => name === "etcd");
 
         assert.equal(etcd?.checksums, "github.com/etcd-io/etcd/releases/download/v3.6.14/SHA256SUMS");
     });
 
-    it("refuses a minor that it knows nothing of", () => {
+    it("refuses an unsupported minor", () => {
         assert.throws(() => downloads("1.34.2", "amd64"), {
             message: /^Kubernetes 1\.34\.2 is not supported; the supported minor versions are 1\.35, 1\.36, /,
         });
@@ -70,7 +70,7 @@ describe("the table of supported versions", () => {
 });
 
 describe("nodeImages", () => {
-    it("are those of `kubeadm config images list` on a control plane, with an etcd that can be upgraded", () => {
+    it("lists the images of `kubeadm config images list` for a control plane, with an upgradable etcd", () => {
         assert.deepEqual(nodeImages("1.36.4", "control-plane"), [
             "registry.k8s.io/kube-proxy:v1.36.4",
             "registry.k8s.io/coredns/coredns:v1.14.2",
@@ -82,7 +82,7 @@ describe("nodeImages", () => {
         ]);
     });
 
-    it("are those of pods that may run anywhere on a worker", () => {
+    it("lists only kube-proxy, CoreDNS and pause for a worker", () => {
         assert.deepEqual(nodeImages("1.37.1", "worker"), [
             "registry.k8s.io/kube-proxy:v1.37.1",
             "registry.k8s.io/coredns/coredns:v1.14.6",
@@ -92,7 +92,7 @@ describe("nodeImages", () => {
 });
 
 describe("the software that offline/ builds", () => {
-    it("is of the versions that the program asks for", () => {
+    it("has the versions that the program requires", () => {
         const script = readFileSync(join(offline, "build-mirror.sh"), "utf8");
         const built = new Map(
             Array.from(script.matchAll(/\b([a-z_]+)=([0-9][\w.-]*)/g), ([, name, version]) => [name, version]),
@@ -124,7 +124,7 @@ describe("the software that offline/ builds", () => {
             );
         });
 
-        it(`has all modules of Kubernetes ${version} in that version`, () => {
+        it(`pins all k8s.io modules of Kubernetes ${version} to that version`, () => {
             const module = readFileSync(join(modules, `kubernetes-${version}`, "go.mod"), "utf8");
             const replaced = [...module.matchAll(/^\tk8s\.io\/\S+ => k8s\.io\/\S+ v(\S+)$/gm)].map(([, own]) => own);
 

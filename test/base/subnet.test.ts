@@ -17,7 +17,7 @@ describe("a subnet", () => {
         assert.equal(addressAt(parseSubnet("255.255.255.0/24"), 255), "255.255.255.255");
     });
 
-    it("overlaps another one exactly when one holds the other's first address", () => {
+    it("overlaps another subnet exactly when one contains the other's first address", () => {
         fc.assert(
             fc.property(subnet, subnet, (a, b) => {
                 const [large, small] = a.prefix <= b.prefix ? [a, b] : [b, a];

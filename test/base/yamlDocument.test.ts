@@ -8,7 +8,7 @@ describe("yamlDocument", () => {
         assert.equal(document, 'a: "on"\nb: "0644"\nc: "true"\nd: "1.10"\ne: "12:30:45"\n');
     });
 
-    it("repeats shared objects and long lines in full", () => {
+    it("uses no aliases, and does not fold long lines", () => {
         const shared = { text: "word ".repeat(40).trim() };
 
         assert.equal(

@@ -12,12 +12,12 @@ describe("hardened", () => {
     });
 
     for (const kubernetesVersion of ["1.35.5", "1.36.4", "1.37.1"]) {
-        it(`has only flags, files and fields that the rules take for ${kubernetesVersion}`, () => {
+        it(`sets only flags, files and fields that are valid for ${kubernetesVersion}`, () => {
             assert.deepEqual(problemsOf({ hardened: true, kubernetesVersion }), []);
         });
     }
 
-    it("gives way to flags, files and fields of the user", () => {
+    it("is overridden by the user's flags, files and fields", () => {
         const config = configOf({
             hardened: true,
             apiServerExtraArgs: { "audit-log-path": "-" },
@@ -36,7 +36,7 @@ describe("hardened", () => {
         assert.equal(config.kubelet.podPidsLimit, 99);
     });
 
-    it("verifies kubelets only where the program signs the certificates of all", () => {
+    it("verifies kubelet certificates only if the program signs all of them", () => {
         const authorities = [{}, { "kubeletconfiguration.yaml": "tlsCertFile: /etc/own.crt" }].map(
             (patches) => configOf({ hardened: true, patches }).apiServerExtraArgs["kubelet-certificate-authority"],
         );
@@ -61,13 +61,13 @@ describe("encryptionKeyVersion", () => {
         });
     }
 
-    it("is refused as a year", () => {
+    it("is refused if it looks like a year", () => {
         assert.deepEqual(problemsOf({ encryptionKeyVersion: 2026 }), [
             "encryptionKeyVersion: 2026 is not between 0 and 1000; begin with 1, and add 1 for each new key",
         ]);
     });
 
-    it("is refused beside keys of the user", () => {
+    it("is refused together with the user's own encryption keys", () => {
         assert.deepEqual(problemsOf({ encryptionKeyVersion: 1, ...ownKeys }), [
             "apiServerExtraArgs: encryption-provider-config is set automatically when encryptionKeyVersion is 1; " +
                 "leave it out, or set encryptionKeyVersion to 0 and bring your own keys",

@@ -9,7 +9,7 @@ import { configOf } from "../support/configOf";
 const controlPlaneTaint = "node-role.kubernetes.io/control-plane:NoSchedule";
 
 describe("parseConfig", () => {
-    it("makes a cluster of 3 control planes and 2 workers from nothing", () => {
+    it("defaults to 3 control planes and 2 workers", () => {
         const config = parseConfig(platforms, "dev", {});
 
         assert.equal(config.clusterName, "dev");
@@ -21,14 +21,14 @@ describe("parseConfig", () => {
         assert.equal(config.mirror, undefined);
     });
 
-    it("takes an empty text or map for a key that is not set", () => {
+    it("treats an empty string or map as unset", () => {
         assert.deepEqual(
             configOf({ clusterName: "", controlPlaneTaints: "", mirror: "", awsBastion: {} }),
             parseConfig(platforms, "dev", {}),
         );
     });
 
-    it("reads numbers, booleans, lists and maps from the texts that Pulumi hands over", () => {
+    it("parses numbers, booleans, lists and maps from Pulumi's config strings", () => {
         const config = configOf({
             controlPlaneNodes: 5,
             allowCgroupV1: false,
@@ -49,7 +49,7 @@ describe("parseConfig", () => {
         assert.deepEqual(config.kubeProxy, { conntrack: { maxPerCore: 0 }, nodePortAddresses: ["10.0.0.0/8"] });
     });
 
-    it("completes an endpoint without a port, and a mirror with a slash at its end", () => {
+    it("adds the default port to the endpoint, and strips the mirror's trailing slash", () => {
         const config = configOf({ controlPlaneEndpoint: "api.example.com", mirror: "https://mirror.example.com/" });
 
         assert.equal(config.controlPlaneEndpoint, "api.example.com:6443");
@@ -64,7 +64,7 @@ describe("parseConfig", () => {
         assert.deepEqual(configOf({ controlPlaneTaints: [] }).controlPlaneTaints, []);
     });
 
-    it("gives a configuration that nothing can change", () => {
+    it("returns a deeply frozen configuration", () => {
         const config = configOf({ nodes: { "worker-1": { labels: { disk: "ssd" } } } });
 
         assert.ok(Object.isFrozen(config));
@@ -81,7 +81,7 @@ describe("parseConfig", () => {
         });
     });
 
-    it("refuses a number of the stack's file that YAML reads as another one, among the other problems", () => {
+    it("reports a number that YAML misreads together with the other problems", () => {
         const file = `config: { ${pulumi.getProject()}:workerLabels: { rack: 012 } }`;
 
         assert.throws(
@@ -118,7 +118,7 @@ describe("readConfig", () => {
         assert.equal(config.workerNodes, 4);
     });
 
-    it("refuses keys that a project of another name would pass over", () => {
+    it("refuses keys that a renamed project would ignore", () => {
         pulumi.runtime.setAllConfig({ "pulumi-kubeadm:platform": "aws" });
 
         assert.throws(
@@ -127,7 +127,7 @@ describe("readConfig", () => {
         );
     });
 
-    it("refuses a secret that the stack's file holds as everybody can read it, and does not show it", () => {
+    it("refuses a secret stored in plain text, without printing it", () => {
         const key = `${pulumi.getProject()}:awsBastionKey`;
         pulumi.runtime.setAllConfig({ [key]: "-----BEGIN PRIVATE KEY-----" });
         const readable =

@@ -11,8 +11,8 @@ const config = {
     kubelet: { kubeAPIQPS: 1.5 },
 };
 
-describe("numbers of the stack's file", () => {
-    it("are refused where YAML reads others than were typed", () => {
+describe("numbers in the stack file", () => {
+    it("are refused if YAML parses them differently from how they were typed", () => {
         const file = `
 config:
   aws:profile: 012
@@ -50,7 +50,7 @@ config:
         "0X1F": "31",
         "0b11": "3",
     })) {
-        it(`are refused in a flag that takes a text: ${typed}`, () => {
+        it(`are refused in a string flag: ${typed}`, () => {
             const file = `config: { project:apiServerExtraArgs: { oidc-client-id: ${typed} } }`;
 
             assert.deepEqual(misreadNumbers(file, "project", { apiServerExtraArgs: { "oidc-client-id": read } }), [
@@ -75,14 +75,14 @@ config:
         });
     }
 
-    it("are taken where the engine hands over what was typed", () => {
+    it("are accepted if the engine passes them on as typed", () => {
         const file =
             "config: { workerLabels: { a: 269428312345678901, b: 1:30, c: -1, d: 0, e: 1.2.3, f: !!str 012 } }";
 
         assert.deepEqual(misreadNumbers(file, "project", config), []);
     });
 
-    it("are none where there is no file", () => {
+    it("cause no problems without a stack file", () => {
         assert.deepEqual(misreadNumbers("", "project", config), []);
     });
 });

@@ -5,7 +5,7 @@ import { configOf, problemsOf } from "../support/configOf";
 import { hostKeys } from "../support/hosts";
 
 describe("the pools of a cluster", () => {
-    it("are the control planes and the pool worker when no other is named", () => {
+    it("default to control-plane and worker", () => {
         const config = configOf({ workerLabels: { disk: "ssd" }, workerTaints: ["a:NoSchedule"] });
 
         assert.deepEqual(poolsOf(config), [
@@ -34,7 +34,7 @@ describe("the pools of a cluster", () => {
         ]);
     });
 
-    it("have what the configuration gives to each of them", () => {
+    it("have their configured settings", () => {
         const gpu = {
             count: 3,
             labels: { "example.com/gpu": "a100" },
@@ -61,7 +61,7 @@ describe("the pools of a cluster", () => {
         });
     });
 
-    it("have no node that is taken out, and keep the numbers of the others", () => {
+    it("omit nodes in withoutNodes, without renumbering the others", () => {
         const config = configOf({
             workerNodes: 3,
             workerPools: { gpu: { count: 2 } },
@@ -351,11 +351,11 @@ describe("the keys withoutNodes and replace", () => {
         });
     }
 
-    it("may name the load balancer that is to be another machine", () => {
+    it("accept the load balancer in replace", () => {
         assert.deepEqual(problemsOf({ replace: ["load-balancer", "worker-1"] }), []);
     });
 
-    it("may name the bastion of platform aws, but not one that was there", () => {
+    it("accept the managed AWS bastion in replace, but not an existing bastion", () => {
         const aws = {
             platform: "aws",
             awsZones: ["eu-central-1a", "eu-central-1b"],
@@ -376,7 +376,7 @@ describe("the keys withoutNodes and replace", () => {
         ]);
     });
 
-    it("leave the settings of a node that is taken out alone", () => {
+    it("allow settings for a node in withoutNodes", () => {
         assert.deepEqual(problemsOf({ withoutNodes: ["worker-1"], nodes: { "worker-1": { labels: { a: "b" } } } }), []);
     });
 });

@@ -20,7 +20,7 @@ describe("warnings about the configuration", () => {
         ],
     ];
     for (const [given, expected] of cases) {
-        it(`are ${expected.length} for ${JSON.stringify(given)}`, () => {
+        it(`total ${expected.length} for ${JSON.stringify(given)}`, () => {
             assert.deepEqual(configWarnings(configOf(given)), expected);
         });
     }

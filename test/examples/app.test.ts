@@ -7,12 +7,12 @@ const workers = ["worker-1", "gpu-1"].map((name, index) => ({ name, role: "worke
 
 let runs = 0;
 
-describe("what the example of an app's stack reads of a cluster", () => {
+describe("the example app stack", () => {
     afterEach(() => {
         pulumi.runtime.setAllConfig({});
     });
 
-    it("is its API, its kubeconfig as a secret, and the workers of all pools", async () => {
+    it("reads the API endpoint, the kubeconfig as a secret, and the workers of all pools", async () => {
         const read = await readFrom([controlPlane, ...workers]);
 
         assert.equal(await valueOf(read.apiServer), "https://10.0.0.5:6443");
@@ -21,7 +21,7 @@ describe("what the example of an app's stack reads of a cluster", () => {
         assert.deepEqual(await valueOf(read.workerAddresses), ["10.0.0.100", "10.0.0.101"]);
     });
 
-    it("is the control planes where there is no worker", async () => {
+    it("uses the control planes if there are no workers", async () => {
         const read = await readFrom([controlPlane]);
 
         assert.deepEqual(await valueOf(read.workers), ["control-plane-1"]);
@@ -29,12 +29,12 @@ describe("what the example of an app's stack reads of a cluster", () => {
     });
 });
 
-/** Runs the module anew, for a cluster with these nodes. */
+/** Reloads the module for a cluster with these nodes. */
 async function readFrom(nodes: readonly unknown[]): Promise<typeof import("../../examples/app/cluster")> {
     const outputs = { kubeconfig: "config", controlPlaneEndpoint: "10.0.0.5:6443", nodes };
     await mockPulumi({ outputs: () => ({ outputs, secretOutputNames: ["kubeconfig"] }) });
     pulumi.runtime.setAllConfig({ "project:cluster": "organization/pulumi-kubeadm/dev" });
-    // What has run is kept by its path, and by its URL.
+    // Node caches modules both by path and by URL.
     const path = require.resolve("../../examples/app/cluster");
     Reflect.deleteProperty(require.cache, path);
     runs += 1;

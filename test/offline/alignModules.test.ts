@@ -13,7 +13,7 @@ function check(path: string) {
 }
 
 describe("align-modules.sh", () => {
-    it("finds one version of all that the modules share", () => {
+    it("finds every shared dependency at a single version", () => {
         assert.deepEqual(check(script), { status: 0, stdout: "", stderr: "" });
     });
 
@@ -30,7 +30,7 @@ describe("align-modules.sh", () => {
             rmSync(folder, { recursive: true });
         });
 
-        it("names what is older, a version's candidates too", () => {
+        it("lists older dependencies, including release candidates", () => {
             writeIn(
                 folder,
                 "modules/one/go.mod",
@@ -49,7 +49,7 @@ describe("align-modules.sh", () => {
             });
         });
 
-        it("lets the optional module follow the others, and not lead them", () => {
+        it("aligns the optional module with the others, but not the reverse", () => {
             const versions = { a: ["v1.0.0", "v2.0.0"], b: ["v2.0.0", "v1.0.0"] };
             ["one", "pulumi-kubernetes"].forEach((module, index) => {
                 const lines = Object.entries(versions).map(
@@ -72,7 +72,7 @@ describe("align-modules.sh", () => {
             assert.deepEqual(check(join(folder, "align-modules.sh")), { status: 0, stdout: "", stderr: "" });
         });
 
-        it("leaves what a module excludes, and the project whose programs it builds", () => {
+        it("ignores excluded versions, and dependencies from the project that a module builds", () => {
             const older =
                 "tool github.com/etcd/etcd/server\n\nrequire (\n\tgithub.com/etcd/raft v1.0.0\n\texample.com/a v1.0.0\n)\n";
             writeIn(folder, "modules/one/go.mod", `${older}\nexclude example.com/a v2.0.0 // another API\n`);

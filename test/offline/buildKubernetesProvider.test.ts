@@ -17,7 +17,7 @@ describe("build-kubernetes-provider.sh", () => {
         builder.remove();
     });
 
-    it("puts the plugin that the example's package asks for beside those of the toolchain", () => {
+    it("installs the plugin version that the example needs next to the toolchain's plugins", () => {
         const { dependencies } = JSON.parse(readFileSync(app, "utf8")) as { dependencies: Record<string, string> };
 
         const run = builder.run(script);
@@ -34,7 +34,7 @@ describe("build-kubernetes-provider.sh", () => {
         ]);
     });
 
-    it("builds nothing again", () => {
+    it("rebuilds nothing on a second run", () => {
         const first = builder.run(script);
         builder.write("builds", "");
 

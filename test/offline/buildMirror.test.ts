@@ -49,7 +49,7 @@ describe("build-mirror.sh for one version after another", () => {
         builder.remove();
     });
 
-    it("gives one mirror with the files and images of both, and their checksums", () => {
+    it("produces one mirror with the files, images and checksums of both versions", () => {
         const mirror = builder.path("cache/mirror");
 
         assert.deepEqual([first.status, first.stdout], [0, `${mirror}\n`], first.stderr);
@@ -60,7 +60,7 @@ describe("build-mirror.sh for one version after another", () => {
         assert.deepEqual([check.status, check.stderr], [0, ""]);
     });
 
-    it("builds what versions share once, and leaves its files alone", () => {
+    it("builds shared components once, and does not rewrite their files", () => {
         assert.deepEqual(buildsOfFirst, [
             "cni-flannel-0.9.1",
             "cni-plugins-1.9.1",
@@ -77,14 +77,14 @@ describe("build-mirror.sh for one version after another", () => {
         assert.equal(statSync(builder.path(runc)).ino, runcOfFirst);
     });
 
-    it("does nothing for a version that is there, whichever was built last", () => {
+    it("does nothing for an already built version, even after building another", () => {
         const again = builder.run("offline/build-mirror.sh", "1.37.1");
 
         assert.deepEqual([again.status, again.stderr], [0, ""]);
     });
 });
 
-/** Paths of all that the mirror should have for a version. */
+/** The paths that the mirror should contain for a version. */
 function filesOf(version: string): string[] {
     const images = [
         ...nodeImages(version, "control-plane"),

@@ -30,7 +30,7 @@ describe("build-toolchain.sh", () => {
         ]);
     });
 
-    it("builds nothing again", () => {
+    it("rebuilds nothing on a second run", () => {
         builder.run("offline/build-toolchain.sh");
         builder.write("builds", "");
 
@@ -40,7 +40,7 @@ describe("build-toolchain.sh", () => {
         assert.equal(builder.read("builds"), "");
     });
 
-    it("says why it failed, and goes on from there", () => {
+    it("reports why it failed, and resumes at the failed step", () => {
         builder.write("broken", "command");
 
         const failed = builder.run("offline/build-toolchain.sh");
@@ -55,7 +55,7 @@ describe("build-toolchain.sh", () => {
         assert.equal(builder.read("builds"), "command\n");
     });
 
-    it("names the Go that it needs", () => {
+    it("reports the required Go version", () => {
         builder.write("goversion", "go1.22.1");
 
         const run = builder.run("offline/build-toolchain.sh");

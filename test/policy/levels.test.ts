@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { levelsIn } from "../../policy/levels";
 
-describe("levels of rules in a stack's file", () => {
+describe("enforcement levels in a stack file", () => {
     const good = ["{}", "{ all: advisory, audit-log: disabled }", "{ kubernetes-end-of-life: { days: 30 } }"];
     good.forEach((levels) => {
         it(`are accepted: ${levels}`, () => {

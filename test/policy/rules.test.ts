@@ -156,7 +156,7 @@ describe("a rule of the policy pack", () => {
         });
     }
 
-    it("is silent about what is not known before the update", () => {
+    it("ignores values that are unknown during a preview", () => {
         const props = new Proxy(
             {},
             {

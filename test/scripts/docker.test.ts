@@ -6,7 +6,7 @@ import { join } from "node:path";
 
 const scripts = join(__dirname, "..", "..", "scripts");
 
-/** A process of this name, which the file of the daemon names. */
+/** Starts a process named $3, and writes its PID to the daemon's PID file. */
 const running = String.raw`
 CACHE=$2
 source "$1/docker.sh"
@@ -18,12 +18,12 @@ echo "$other" >"$dockerd_pid"
 docker() { :; }
 `;
 
-/** Says whether a process is ended. */
+/** Stops the daemon, and prints "ended" if that kills a process. */
 const stop = `${running}
 kill() { echo ended; command kill "$1"; }
 stop_docker_daemon`;
 
-/** Starts no daemon, but notes that the file of an earlier one is there by then. */
+/** Fakes starting the daemon, and records whether a stale PID file still exists at that point. */
 const start = `${running}
 setsid() { [[ ! -e $dockerd_pid ]] || touch "$CACHE/stale"; }
 refuse_docker() { :; }
@@ -45,21 +45,21 @@ describe("the Docker daemon that npm start started", () => {
         rmSync(cache, { recursive: true });
     });
 
-    it("is ended", () => {
+    it("is stopped", () => {
         assert.equal(bash(stop, "dockerd"), "ended\n");
     });
 
-    it("is not taken for another process that has its number", () => {
+    it("is not confused with another process that reuses its PID", () => {
         assert.equal(bash(stop, "somebody"), "");
     });
 
-    it("is not ended when it has ended", () => {
+    it("is not stopped if it has already exited", () => {
         writeFileSync(join(cache, "dockerd.pid"), String(spawnSync("true").pid));
 
         assert.equal(bash('CACHE=$2; source "$1/docker.sh"; docker() { :; }; stop_docker_daemon'), "");
     });
 
-    it("is started where an earlier one left its file, which names another process by now", () => {
+    it("starts without a stale PID file that now names another process", () => {
         bash(start, "somebody");
 
         assert.equal(existsSync(join(cache, "stale")), false);

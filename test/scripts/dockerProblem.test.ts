@@ -5,7 +5,7 @@ const engine = "Docker Engine on this computer: https://docs.docker.com/engine/i
 const unreached = `whose containers are unreachable at their IP addresses; a local cluster requires ${engine}`;
 const silent = 'echo "Cannot connect to the Docker daemon" >&2; exit 1';
 
-/** A client whose daemon answers as the body says. */
+/** A fake Docker client that runs `info` for `docker info`. */
 const client = (info: string, endpoint = "unix:///var/run/docker.sock", version = "Docker version 29.0.0"): string => `
 case $1 in
 --version) echo "${version}" ;;
@@ -69,7 +69,7 @@ describe("a Docker that cannot run the machines", () => {
     cases.forEach(({ title, docker, env, expected }) => {
         it(title, () => {
             folder.stub("docker", docker);
-            // May be installed and started here.
+            // With these commands, Docker can be installed and started.
             ["apt-get", "sudo"].forEach((command) => {
                 folder.stub(command, "");
             });
@@ -78,7 +78,7 @@ describe("a Docker that cannot run the machines", () => {
         });
     });
 
-    it("is one that this user may not use", () => {
+    it("denies access to the current user", () => {
         folder.stub("docker", client('echo "permission denied while trying to connect" >&2; exit 1'));
         folder.stub("id", "echo me");
 
@@ -88,7 +88,7 @@ describe("a Docker that cannot run the machines", () => {
         );
     });
 
-    it("is Ubuntu's snap, where the cache is hidden from it", () => {
+    it("is Ubuntu's snap, if the cache is in a hidden folder", () => {
         folder.write("snap/docker", `#!/bin/bash\n${client("echo Ubuntu")}`);
         const snap = { PATH: `${folder.path}/snap:/usr/bin:/bin` };
 
@@ -99,7 +99,7 @@ describe("a Docker that cannot run the machines", () => {
         assert.equal(problem({ ...snap, PULUMI_KUBEADM_CACHE: `${folder.path}/cache` }), "");
     });
 
-    it("is missing where nobody can install it: by the name of what is missing, not of a package", () => {
+    it("is missing and cannot be installed automatically", () => {
         const tools = ["bash", "dirname", "id"].map((tool) => `ln -s "$(command -v ${tool})" tools/`).join("; ");
 
         const run = folder.bash(

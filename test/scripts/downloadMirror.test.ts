@@ -18,7 +18,7 @@ describe("download-mirror.sh", () => {
         builder.remove();
     });
 
-    it("copies another mirror whose checksums fit", () => {
+    it("copies another mirror whose checksums match", () => {
         publish(paths);
         builder.write("site/SHA256SUMS", paths.map((path) => `${sha256(path)}  ${path}\n`).join(""));
 
@@ -50,12 +50,12 @@ describe("download-mirror.sh", () => {
         );
     });
 
-    it("gets what a mirror of an earlier version of the program lacks, and nothing twice", () => {
+    it("downloads only the files that an existing mirror lacks", () => {
         publish(paths);
         builder.write("site/SHA256SUMS", paths.map((path) => `${sha256(path)}  ${path}\n`).join(""));
         builder.run("scripts/download-mirror.sh", "--without-images");
         rmSync(builder.path(`cache/mirror/${kubelet}`));
-        // Nothing else can be had again.
+        // Downloading any other file again would now fail.
         paths
             .filter((path) => path !== kubelet)
             .forEach((path) => {
@@ -92,7 +92,7 @@ describe("download-mirror.sh", () => {
         );
     });
 
-    it("takes nothing that has no checksum", () => {
+    it("refuses a file without a checksum", () => {
         publish(paths);
         builder.write("site/SHA256SUMS", `${sha256(kubelet)}  ${kubelet}\n`);
 
@@ -105,7 +105,7 @@ describe("download-mirror.sh", () => {
         );
     });
 
-    /** Puts files on the site whose content is their own path. */
+    /** Publishes files on the fake site. Each contains its own path. */
     function publish(files: readonly string[]): void {
         files.forEach((path) => {
             builder.write(`site/${path}`, path);

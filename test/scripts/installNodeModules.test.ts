@@ -27,7 +27,7 @@ describe("the packages of package-lock.json", () => {
         rmSync(folder, { recursive: true });
     });
 
-    it("are installed when there are none, which is said", () => {
+    it("are installed with a notice if node_modules is missing", () => {
         assert.equal(install(), "installing the npm packages listed in package-lock.json\n");
         assert.match(readFileSync(join(folder, "calls"), "utf8"), /^npm ci --include=dev /);
     });
@@ -45,7 +45,7 @@ describe("the packages of package-lock.json", () => {
         assert.ok(!existsSync(join(folder, "calls")));
     });
 
-    it("are left alone when they are there, but for those of other systems", () => {
+    it("are not reinstalled if only optional packages are missing", () => {
         lock("node_modules/.package-lock.json", { "node_modules/yaml": { version: "2.9.1" } });
 
         assert.equal(install(), "");
@@ -57,7 +57,7 @@ describe("the packages of package-lock.json", () => {
         { title: "one is missing", installed: {} },
     ];
     unfit.forEach(({ title, installed }) => {
-        it(`are installed anew when ${title}`, () => {
+        it(`are reinstalled when ${title}`, () => {
             lock("node_modules/.package-lock.json", installed);
 
             install();

@@ -9,7 +9,7 @@ const kubelet = "0a  dl.k8s.io/release/v1.37.1/bin/linux/amd64/kubelet";
 const etcd = "0b  images/registry.k8s.io/etcd:3.7.0-0.tar";
 const olderEtcd = "0c  images/registry.k8s.io/etcd:3.6.8-0.tar";
 
-describe("the store that local machines link to", () => {
+describe("the shared image store of local machines", () => {
     const withoutProxies = Object.fromEntries(
         Object.entries(process.env).filter(([name]) => !name.toLowerCase().endsWith("_proxy")),
     );
@@ -30,14 +30,14 @@ describe("the store that local machines link to", () => {
         rmSync(folder, { recursive: true });
     });
 
-    it("is made of the mirror's images", () => {
+    it("is built from the mirror's images", () => {
         prepareWith(kubelet, etcd);
 
         assert.deepEqual(fills(), [etcd]);
         assert.ok(existsSync(join(mirror(), store())));
     });
 
-    it("is filled where Docker has SELinux on, and from archives that list more platforms than they have", () => {
+    it("is filled with flags that tolerate SELinux and incomplete multi-platform archives", () => {
         prepareWith(etcd);
 
         const run = readFileSync(join(folder, "run"), "utf8");
@@ -45,7 +45,7 @@ describe("the store that local machines link to", () => {
         assert.match(run, /^ *ctr (?!.*--all-platforms).* images import /m);
     });
 
-    it("is not made again when files are added that are no images", () => {
+    it("is not rebuilt when files other than images change", () => {
         prepareWith(kubelet, etcd);
         const before = store();
 
@@ -55,7 +55,7 @@ describe("the store that local machines link to", () => {
         assert.equal(store(), before);
     });
 
-    it("stays as it is for the machines that have it when images are added", () => {
+    it("is kept for existing machines when added images need a new store", () => {
         prepareWith(etcd);
         const before = store();
 
@@ -66,7 +66,7 @@ describe("the store that local machines link to", () => {
         assert.ok(existsSync(join(mirror(), before)));
     });
 
-    it("is used again when the mirror has the same images as before", () => {
+    it("is reused when the mirror has the same images as before", () => {
         prepareWith(etcd);
         const before = store();
         prepareWith(olderEtcd, etcd);
@@ -93,7 +93,7 @@ describe("the store that local machines link to", () => {
         { proxy: "http://me:word@127.0.0.1:3128", settings: "--build-arg https_proxy --network=host" },
         { proxy: "localhost:3128", settings: "--build-arg https_proxy --network=host" },
     ]) {
-        it(`is made with packages that come through the proxy ${proxy}`, () => {
+        it(`is built with packages downloaded through the proxy ${proxy}`, () => {
             environment = { https_proxy: proxy, no_proxy: "localhost" };
 
             prepareWith(etcd);
@@ -105,7 +105,7 @@ describe("the store that local machines link to", () => {
         });
     }
 
-    it("says what Docker says when it builds no image", () => {
+    it("reports Docker's error when the image build fails", () => {
         environment = { refuses: "registry-1.docker.io is not reached" };
 
         const run = prepareWith(etcd);
@@ -143,8 +143,8 @@ describe("the store that local machines link to", () => {
 });
 
 /**
- * Fills a store, the argument before the last, by noting the images, the last; fails when the disk is full. Notes its builds, or
- * refuses them with a sentence.
+ * `run` creates the store (second-to-last argument) and records its images (last argument), unless the file `full`
+ * exists. `build` records its arguments, and fails with the message in $refuses if that is set.
  */
 const fakeDocker = `
 if [[ $1 == build ]]; then

@@ -12,7 +12,7 @@ describe("the progress of scripts", () => {
         folder.remove();
     });
 
-    it("is a line when a task starts and then one a minute, if no CLI shows it", () => {
+    it("is printed when a task starts and then once a minute, if no CLI shows it", () => {
         const program = `
             for SECONDS in 0 30 65 70; do progress pull 10 "pulling at $SECONDS"; done
             progress store by-time unpacking; progress pull 100`;
@@ -23,7 +23,7 @@ describe("the progress of scripts", () => {
         assert.match(stderr, /^pulling at [01]\npulling at 6[56]\nunpacking\n$/);
     });
 
-    it("counts the packages that Go names, in whatever order, and none of its other lines", () => {
+    it("counts the packages that Go prints, in any order, and ignores its other output", () => {
         const program = `
             source offline/go.sh; PROGRESS=$PWD
             printf 'd\\ngo: downloading x\\nc\\n' | show_packages "Pulumi 3" pulumi $'a\\nb\\nc\\nd' >/dev/null
@@ -32,7 +32,7 @@ describe("the progress of scripts", () => {
         assert.match(bash(program).stdout, /^48 Pulumi 3 \(2 of 4 packages\)$/m);
     });
 
-    it("is the share of a download that curl tells, and its errors stay errors", () => {
+    it("shows curl's download percentage, and keeps curl's errors on stderr", () => {
         const program = `
             source scripts/download.sh; PROGRESS=$PWD
             printf '####  12.5%%\\r#### 47.0%%\\rcurl: (18) transfer closed\\n' | report_percent store etcd.tar.gz

@@ -56,7 +56,7 @@ describe("npm run test:aws", () => {
         assert.deepEqual(calls(), []);
     });
 
-    it("does nothing over a cluster that an earlier run left", () => {
+    it("refuses to run if an earlier run left a cluster", () => {
         mkdirSync(join(folder, ".state/awstest"), { recursive: true });
 
         assert.equal(testAws(consent).status, 2);
@@ -71,7 +71,7 @@ describe("npm run test:aws", () => {
         ],
         ["cannot be asked what has the tag", "list-roles) exit 254 ;;", /permission to list/],
     ] as const) {
-        it(`touches nothing in an account that ${title}, not with --clean either`, () => {
+        it(`touches nothing in an account that ${title}, even with --clean`, () => {
             awsAnswers(answer);
 
             assert.match(testAws(consent).stderr, words);
@@ -83,7 +83,7 @@ describe("npm run test:aws", () => {
         });
     }
 
-    it("makes the staging cluster for this computer's address, and destroys it at once when that fails", () => {
+    it("creates the staging cluster for this computer's address, and destroys it at once on failure", () => {
         const run = testAws(consent);
 
         assert.equal(run.status, 1);
@@ -100,7 +100,7 @@ describe("npm run test:aws", () => {
         assert.equal(existsSync(join(folder, "Pulumi.awstest.yaml")), false);
     });
 
-    it("reaches each control plane with its command of the output sshCommands", () => {
+    it("connects to each control plane with its command from the sshCommands output", () => {
         const nodes = ["control-plane", "worker"].map((role) => ({ name: `${role}-1`, role }));
         const ssh = 'ssh -i key -o ProxyCommand="ssh -W %h:%p admin@bastion" admin@';
         const sshCommands = { "control-plane-1": `${ssh}first`, "worker-1": `${ssh}second` };
@@ -116,7 +116,7 @@ describe("npm run test:aws", () => {
         assert.match(read("ssh-arguments"), /\nProxyCommand=ssh -W %h:%p admin@bastion\nadmin@first\nbash\n-s\n$/);
     });
 
-    it("reports what failed without account, person and computer", () => {
+    it("redacts account, user and computer details from the failure report", () => {
         const words =
             "arn:aws:iam::111122223333:user/ann in 111122223333, ann@example.com AKIAABCDEFGHIJKLMNOP 198.51.100.9";
         stub("cli-up", `echo "${words} $PWD/index.ts"; exit 1`);
@@ -126,7 +126,7 @@ describe("npm run test:aws", () => {
         assert.match(read(".state/awstest-run/report.md"), /\n {6}ARN in NUMBER, USER ID ADDRESS \.\/index\.ts\n/);
     });
 
-    it("takes the volume of a claim away again when it was not written to", () => {
+    it("deletes the test pod and its PersistentVolumeClaim when the write fails", () => {
         stub("cli-kubectl", '[[ "$*" != "wait pod/volume-test"* ]] && echo Bound');
 
         const { status } = spawnSync("bash", ["-c", "source scripts/test-aws/checks.sh; claim_gets_a_volume"], {
@@ -142,14 +142,14 @@ describe("npm run test:aws", () => {
         ["what is left with the tag", "echo nat-1", "nat-1"],
         ["that AWS could not be asked", "exit 254", "possibly more: a query to AWS failed"],
     ] as const) {
-        it(`says ${title} after the stack is destroyed`, () => {
+        it(`reports ${title} after the stack is destroyed`, () => {
             awsAnswers(`describe-nat-gateways) [[ ! -e stack-file ]] || ${answer} ;;`);
 
             assert.match(testAws(consent).stdout, new RegExp(`NOT DESTROYED: .* in eu-north-1:\n+${left}\n`));
         });
     }
 
-    it("cleans up later what could not be destroyed, in the same account and region alone", () => {
+    it("retries a failed destroy with --clean, only in the same account and region", () => {
         stub("cli-destroy", "exit 1");
         assert.match(testAws(consent).stdout, /NOT DESTROYED: [^]*npm run test:aws -- --clean/);
         stub("cli-destroy", "echo $AWS_REGION >region");
@@ -163,7 +163,7 @@ describe("npm run test:aws", () => {
         assert.equal(read("region"), "eu-north-1\n");
     });
 
-    it("terminates no instance of a stack that is not destroyed yet, only those that it does not know", () => {
+    it("terminates only instances that are not in the stack's state after a failed destroy", () => {
         stub("cli-destroy", "exit 1");
         stub("cli-pulumi", `echo '{"id": "i-1"}'`);
         awsAnswers("describe-instances) [[ ! -e stack-file ]] || echo i-1 i-2 ;;");

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { addonPods } from "../../../cli/health/addonPod";
 
 describe("addonPods", () => {
-    it("reads since when each is ready or not, and one that no node has taken since it was made", () => {
+    it("reads when each pod's readiness last changed, or the creation time of an unscheduled pod", () => {
         const metadata = { namespace: "kube-system", name: "coredns-1", creationTimestamp: "2026-12-01T08:00:00Z" };
         const ready = (status: string) => ({ type: "Ready", status, lastTransitionTime: "2026-12-01T09:00:00Z" });
 

@@ -76,7 +76,7 @@ describe("reportFrom", () => {
         },
     ];
     table.forEach(({ title, ended, problem }) => {
-        it(`gives as its problem ${title}`, () => {
+        it(`returns a problem for ${title}`, () => {
             assert.deepEqual(reportFrom(ended), { problem });
         });
     });

@@ -31,11 +31,11 @@ describe("a member of etcd", () => {
         alarms: [],
     };
 
-    it("that gave no answer has a problem", () => {
+    it("has a problem if it does not respond", () => {
         assert.deepEqual(etcdMember({ error: "curl: (7) refused" }), { ...nothing, problem: "curl: (7) refused" });
     });
 
-    it("that is something else has a problem", () => {
+    it("has a problem if its response is not etcd's JSON", () => {
         assert.deepEqual(etcdMember({ status: "<html>" }), {
             ...nothing,
             problem: "the response is not valid etcd JSON",

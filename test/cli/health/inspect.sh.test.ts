@@ -67,7 +67,7 @@ describe("inspect.sh", () => {
         assert.equal(parseReport([...report(), "end"].join("\n")).isClaimed, true);
     });
 
-    it("reports of a node whether the rules of its pod network and of policies are there, and whether the cluster's DNS answers", () => {
+    it("reports whether a node has its pod network and NetworkPolicy rules, and whether cluster DNS responds", () => {
         node.write("/var/lib/kubelet/config.yaml", "clusterDNS:\n- 127.0.0.1\nclusterDomain: cluster.local\n");
         node.stub("timeout", "exit 124");
         node.stub("nft", { "ip kube-proxy": "", "ip flannel-ipv4": "exit 1", "inet kube-network-policies": "" });
@@ -114,7 +114,7 @@ describe("inspect.sh", () => {
         assert.equal(parseReport([...report(), "end"].join("\n")).needsReboot, true);
     });
 
-    it("asks a process that runs another program than the installed one", () => {
+    it("reports the running binary's version if it differs from the installed one", () => {
         node.remove("/proc/77/exe");
         node.write("/proc/77/exe", "#!/usr/bin/env bash\necho Kubernetes v1.36.4\n", 0o755);
 
@@ -144,7 +144,7 @@ describe("inspect.sh", () => {
         );
     });
 
-    it("says so when containerd does not answer", () => {
+    it("reports that containerd does not respond", () => {
         controlPlane();
         node.stub("ctr", "echo 'ctr: failed to dial: no such socket' >&2; exit 1");
 
@@ -191,7 +191,7 @@ describe("inspect.sh", () => {
         );
     });
 
-    it("passes on what etcd answers, asked as the client for health checks", () => {
+    it("reports etcd's responses, using the health check client certificate", () => {
         node.write(`${etcdPki}/server.crt`);
         node.write(`${etcdPki}/healthcheck-client.crt`);
         node.stub("curl", { "maintenance/status": `echo '{"version": "3.7.0"}'`, "/v3/": "echo '{}'" });
@@ -206,7 +206,7 @@ describe("inspect.sh", () => {
         );
     });
 
-    it("passes on why etcd does not answer, and asks no more", () => {
+    it("reports why etcd does not respond, and sends no further requests", () => {
         node.write("/etc/etcd/pki/server.crt");
         node.stub("curl", "echo 'curl: (7) Failed to connect' >&2; exit 7");
 
@@ -242,7 +242,7 @@ describe("inspect.sh", () => {
         assert.deepEqual(snapshots(), ["snapshots\tactive\texit-code\t-\texit-code"]);
     });
 
-    it("reports the servers behind HAProxy, and not its frontends and what else it serves", () => {
+    it("reports HAProxy's control plane servers, but not its frontends or other backends", () => {
         node.stub("haproxy", "echo 'HAProxy version 2.6.12-1+deb12u2 2025/01/01 - https://haproxy.org/'");
         node.remove("/proc/77/exe");
         runs("haproxy");
@@ -262,7 +262,7 @@ describe("inspect.sh", () => {
         assert.deepEqual(node.calls("haproxy"), ["haproxy -v"]);
     });
 
-    it("says so when HAProxy has no statistics", () => {
+    it("reports that HAProxy has no statistics", () => {
         node.stub("curl", "echo 'curl: (7) refused' >&2; exit 7");
 
         assert.deepEqual(
@@ -271,7 +271,7 @@ describe("inspect.sh", () => {
         );
     });
 
-    it("reports files that are not as they were noted, and static pods that were not noted", () => {
+    it("reports files that differ from their recorded checksums, and unrecorded static pods", () => {
         const manifests = "/etc/kubernetes/manifests";
         node.write(`${manifests}/kube-scheduler.yaml`, "changed by hand");
         node.write(`${manifests}/kube-scheduler.yaml.bak`, "a copy");
@@ -288,7 +288,7 @@ describe("inspect.sh", () => {
         ]);
     });
 
-    it("reports whether it has the virtual address that it shares, and keepalived's configuration if that was changed", () => {
+    it("reports whether the machine holds the virtual address, and a changed keepalived configuration", () => {
         const config = "virtual_ipaddress {\n        10.0.0.10\n    }\n";
         node.write("/usr/local/lib/pulumi-kubeadm/keepalived", "1a2b");
         node.write("/usr/local/lib/pulumi-kubeadm/keepalived.conf", config);

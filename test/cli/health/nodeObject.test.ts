@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { nodeObjects } from "../../../cli/health/nodeObject";
 
 describe("nodeObjects", () => {
-    it("reads what the API says of nodes", () => {
+    it("parses the API's node list", () => {
         const [creationTimestamp, lastTransitionTime] = ["2026-11-20T08:00:00Z", "2026-11-21T12:00:00Z"];
         const condition = (type: string, status: string, message: string) => ({
             type,

@@ -81,12 +81,12 @@ describe("the report of a machine", () => {
         });
     });
 
-    it("is refused when its end is missing", () => {
+    it("is refused if it is truncated", () => {
         assert.throws(() => parseReport("record\t7\n"), { message: "the health report is truncated" });
         assert.throws(() => parseReport(""), { message: "the health report is truncated" });
     });
 
-    it("is refused with a line that means nothing", () => {
+    it("is refused if it has an unknown line", () => {
         assert.throws(() => parseReport("Welcome!\nend\n"), {
             message: 'the health report has an unexpected line "Welcome!"',
         });

@@ -74,7 +74,7 @@ describe("an update that was reviewed", () => {
     });
 });
 
-describe("the file of a review", () => {
+describe("a saved review", () => {
     const folder = mkdtempSync(join(tmpdir(), "review-"));
     const file = join(folder, "reviewed.json");
 
@@ -88,13 +88,13 @@ describe("the file of a review", () => {
         assert.deepEqual(readReview(file, "prod"), reviewed);
     });
 
-    it("may be from before there were checksums", () => {
+    it("is accepted in the older format without checksums", () => {
         writeFileSync(file, JSON.stringify({ ...reviewed, checksums: undefined }));
 
         assert.deepEqual(differences(readReview(file, "prod"), reviewed), []);
     });
 
-    it("is that of the stack", () => {
+    it("is refused for another stack", () => {
         writeFileSync(file, JSON.stringify(reviewed));
 
         assert.throws(() => readReview(file, "dev"), {
@@ -103,7 +103,7 @@ describe("the file of a review", () => {
     });
 
     ["", "{}", "null", "[]", '{"stack":"dev","steps":3}'].forEach((content) => {
-        it(`is nothing else: ${content === "" ? "empty" : content}`, () => {
+        it(`is refused if the file is ${content === "" ? "empty" : content}`, () => {
             writeFileSync(file, content);
 
             assert.throws(() => readReview(file, "dev"), {

@@ -42,7 +42,7 @@ describe("a review on GitLab", () => {
         rmSync(folder, { recursive: true });
     });
 
-    it("is a new comment at first", async () => {
+    it("creates a comment the first time", async () => {
         notes = [{ id: 7, body: "fine" }];
 
         assert.deepEqual(await comment("token"), { code: 0, stderr: "" });
@@ -50,7 +50,7 @@ describe("a review on GitLab", () => {
         assert.equal(asked.at(-1), `POST ${path} ${JSON.stringify({ body: `${marker}\n\nnew` })}`);
     });
 
-    it("is the same comment from then on, also on a later page", async () => {
+    it("updates that comment afterwards, even if it is on a later page", async () => {
         notes = [
             { id: 7, body: "fine" },
             { id: 8, body: `${marker}\n\nold` },
@@ -79,7 +79,7 @@ describe("a review on GitLab", () => {
         assert.match(stderr, /nothing was posted/);
     });
 
-    it("says what the token needs when it may not comment, and not the token", async () => {
+    it("reports the permission that the token lacks, without printing the token", async () => {
         const { code, stderr } = await comment("wrong");
 
         assert.equal(code, 1);

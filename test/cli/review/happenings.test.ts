@@ -3,13 +3,13 @@ import { happenings } from "../../../cli/review/happenings";
 
 const node = "urn:pulumi:dev::pulumi-kubeadm::kubeadm:index:Node::worker-1";
 
-describe("the words of a review for a step that runs again", () => {
+describe("the review text for a step that runs again", () => {
     for (const [step, what] of [
         ["membership", "its labels and taints are set"],
         ["sysctls", "its kernel parameters are reapplied without a restart"],
         ["drain", "drain runs again"],
     ] as const) {
-        it(`say what ${step} does`, () => {
+        it(`describes what ${step} does`, () => {
             const urn = `urn:pulumi:dev::pulumi-kubeadm::kubeadm:index:Node$command:remote:Command::worker-1-${step}`;
             const newState = { parent: node, inputs: { update: "bash" } };
 
@@ -23,7 +23,7 @@ describe("the words of a review for a step that runs again", () => {
     }
 });
 
-describe("the words of a review for uploads of snapshots", () => {
+describe("the review text for snapshot uploads", () => {
     const uploads = "urn:pulumi:dev::pulumi-kubeadm::kubeadm:index:SnapshotUploads";
 
     for (const [op, words] of [
@@ -31,7 +31,7 @@ describe("the words of a review for uploads of snapshots", () => {
         ["update", /^etcd-1: .* with the new settings/],
         ["delete", /^etcd-1: stops uploading /],
     ] as const) {
-        it(`say what ${op} does`, () => {
+        it(`describes what ${op} does`, () => {
             const step = {
                 op,
                 urn: `${uploads}$command:local:Command::etcd-1-upload`,

@@ -14,7 +14,7 @@ const nothing: Review = {
 const happening = { nodes: ["worker-1"], what: "it is drained", why: "", noticed: "", isFinal: false };
 
 describe("a review as a comment", () => {
-    it("has text of users as text", () => {
+    it("escapes user-supplied text", () => {
         const happens = [{ ...happening, why: "patches <b>*@team*</b> #1 `x`" }];
 
         const comment = markdown({ ...nothing, happens });
@@ -22,7 +22,7 @@ describe("a review as a comment", () => {
         assert.ok(comment.includes(String.raw`patches &lt;b>\*&#64;team\*&lt;/b> &#35;1 \`x\``), comment);
     });
 
-    it("has a diff in a block that the diff cannot end", () => {
+    it("uses a code fence that the diff cannot close", () => {
         const documents = [{ document: "containerd", nodes: ["worker-1"], diff: ["+```", "+<script>"] }];
 
         const comment = markdown({ ...nothing, documents });
@@ -30,7 +30,7 @@ describe("a review as a comment", () => {
         assert.ok(comment.includes("\n````diff\n+```\n+<script>\n````\n"), comment);
     });
 
-    it("leaves out whole what is too long, and says so", () => {
+    it("omits parts that are too long, with a notice", () => {
         const documents = ["a", "b".repeat(5000), "c"].map((line) => ({
             document: `document ${line.charAt(0)}`,
             nodes: ["worker-1"],
@@ -46,7 +46,7 @@ describe("a review as a comment", () => {
         assert.match(comment, /^1 part is too long to show here; for the full review, run `npm run review`\.$/m);
     });
 
-    it("shows what was refused as lines that wrap, with text of users as text", () => {
+    it("shows errors as a Markdown list, with user-supplied text escaped", () => {
         const refused = ["this change has 2 problems:", '  workerNodes: "<3" is no number', "  a_b: *", "and another"];
 
         const comment = markdown({ ...nothing, refused, steps: [] });
@@ -71,7 +71,7 @@ describe("a review as a comment", () => {
         );
     });
 
-    it("folds diffs that are long together", () => {
+    it("collapses diffs of more than 25 lines in total", () => {
         const ofLines = (count: number) =>
             markdown({
                 ...nothing,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { namesInShort } from "../../../cli/review/names";
 
-describe("names in short are", () => {
+describe("namesInShort returns", () => {
     const cases: { title: string; names: string[]; expected: string }[] = [
         { title: "nothing for none", names: [], expected: "" },
         { title: "the name of one", names: ["worker-1"], expected: "worker-1" },

@@ -2,18 +2,18 @@ import assert from "node:assert/strict";
 import { checksums } from "../../../cli/review/plan";
 
 describe("the checksum of a step's change", () => {
-    it("is the same in each preview, in which steps that are new have other ids", () => {
+    it("is stable across previews, although new steps get different ids", () => {
         assert.equal(
             sumOf(["a-settle62cfe16e b-settle0011aabb", "x"]),
             sumOf(["a-settlec7d73f41 b-settle22334455", "x"]),
         );
     });
 
-    it("is another one for another machine", () => {
+    it("differs for another machine", () => {
         assert.notEqual(sumOf(["i-62cfe16e"]), sumOf(["i-c7d73f41"]));
     });
 
-    it("is another one for another secret", () => {
+    it("differs for another secret", () => {
         assert.notEqual(sumOf([], "one"), sumOf([], "two"));
     });
 });

@@ -54,7 +54,7 @@ describe("the software of addons", () => {
             });
         }
 
-        it("gives one problem for all that cannot be built, before Docker is used", async () => {
+        it("reports one problem for all addons that cannot be built, before Docker is used", async () => {
             assert.equal(setup("offline", manifest("one")).problems.length, 1);
             await assert.rejects(
                 preparePlatform({ mode: "offline", reason: "" }, sandbox.summary),

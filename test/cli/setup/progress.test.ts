@@ -23,7 +23,7 @@ describe("the estimate of progress", () => {
         );
     });
 
-    it("shows minutes in steps, and more of them only when it is clearly more", () => {
+    it("rounds the remaining minutes, and raises them only after a clear increase", () => {
         const cases = [
             [0, 1340],
             [25, 1250],
@@ -40,14 +40,14 @@ describe("the estimate of progress", () => {
         );
     });
 
-    it("counts a task without a measure as at most 90% done, and never falls", () => {
+    it("counts a task that reports no progress as at most 90% done, and never decreases", () => {
         const task = { task: "cluster", percent: "by-time", activity: "", runningSeconds: 900 } as const;
 
         assert.equal(nextEstimate({ percent: 0, minutesLeft: 0 }, [task], 900).percent, 89);
         assert.equal(nextEstimate({ percent: 95, minutesLeft: 0 }, [task], 900).percent, 95);
     });
 
-    it("finds the cost of a task by the longest known beginning of its name", () => {
+    it("finds the cost of a task by the longest known prefix of its name", () => {
         const tasks = ["pulumi-kubernetes", "pulumi-1", "pull-kube-proxy:v1.37.1", "constructor"];
 
         assert.deepEqual(

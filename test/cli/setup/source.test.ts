@@ -49,7 +49,7 @@ describe("the source of software", () => {
         assert.match(sandbox.calls("curl").join(), / --retry 0 /);
     });
 
-    it("is none without Go, which is reported once, with the reason, before anything is built", async () => {
+    it("is unavailable offline without Go, which is reported once before anything is built", async () => {
         sandbox.stub("curl", untrusted);
         sandbox.stub("go", "exit 127");
         sandbox.stub("docker", "");

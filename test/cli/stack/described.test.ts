@@ -44,7 +44,7 @@ describe("the description of a cluster without the output access", () => {
         assert.equal(parseCluster(stackOutputs()).kubeconfig, "the kubeconfig");
     });
 
-    it("knows machines of etcd by their role, or by their name when they are no nodes", () => {
+    it("recognizes etcd machines by role, or by name if the nodes output lacks them", () => {
         const described = describedBy({
             ...stackOutputs(),
             facts: { clusterName: "dev", controlPlaneEndpoint: "lb:6443", etcd: "external" },
@@ -62,7 +62,7 @@ describe("the description of a cluster without the output access", () => {
         );
     });
 
-    it("calls a machine what Kubernetes calls it", () => {
+    it("names a machine after its Kubernetes node", () => {
         const { machines, etcdMembers } = describedBy({
             ...stackOutputs(),
             nodes: [
@@ -125,7 +125,7 @@ describe("the description of a cluster without the output access", () => {
         );
     });
 
-    it("tells a machine where kubectl runs by its name", () => {
+    it("recognizes the admin machine by its name", () => {
         const { machines } = describedBy({ ...stackOutputs(), sshCommands: { admin: "ssh root@1" } });
 
         assert.deepEqual(

@@ -8,7 +8,7 @@ case " $* " in
 *" stack output "*) echo '{}' ;;
 esac`;
 
-describe("the rules of a stack", () => {
+describe("the policies of a stack", () => {
     let folder: ScriptFolder;
 
     beforeEach(() => {
@@ -20,7 +20,7 @@ describe("the rules of a stack", () => {
         folder.remove();
     });
 
-    it("are looked at in its previews, with the levels of its file", () => {
+    it("are checked in previews, at the levels in the stack file", () => {
         assert.equal(run("pulumi-kubeadm pulumi preview").status, 0);
 
         const levels = `${folder.path}/.state/dev/policy.json`;
@@ -33,7 +33,7 @@ describe("the rules of a stack", () => {
         assert.equal(folder.read(".state/dev/policy.json"), '{"all":"advisory"}\n');
     });
 
-    it("are looked at before npm start changes anything", () => {
+    it("are checked before npm start changes anything", () => {
         assert.equal(run("pulumi-kubeadm up").status, 0);
 
         const [update = "", ...others] = calls("up");
@@ -42,19 +42,19 @@ describe("the rules of a stack", () => {
         assert.doesNotMatch(update, /--skip-preview/);
     });
 
-    it("leave the place to a pack that is named", () => {
+    it("are replaced by an explicit --policy-pack", () => {
         assert.equal(run("pulumi-kubeadm pulumi preview --policy-pack own").status, 0);
 
         assert.doesNotMatch(calls("preview")[0] ?? "", /kubeadm-policy/);
     });
 
-    it("have no say when it is destroyed", () => {
+    it("are not checked on destroy", () => {
         assert.equal(run("pulumi-kubeadm pulumi destroy").status, 0);
 
         assert.doesNotMatch(calls("destroy")[0] ?? "", /policy/);
     });
 
-    it("are not taken with a typing error", () => {
+    it("are refused if a rule name is misspelt", () => {
         folder.write("Pulumi.dev.yaml", `${config}  kubeadm-policy:levels: { audit-logs: advisory }\n`);
 
         const { status, stderr } = run("pulumi-kubeadm pulumi preview");
@@ -64,7 +64,7 @@ describe("the rules of a stack", () => {
         assert.deepEqual(calls("preview"), []);
     });
 
-    it("are none where its file has no levels", () => {
+    it("are not checked if the stack file sets no levels", () => {
         folder.write("Pulumi.dev.yaml", config);
 
         assert.equal(run("pulumi-kubeadm up").status, 0);

@@ -22,7 +22,7 @@ describe("the locks of a stack", () => {
 });
 
 describe("a state with pending operations", () => {
-    it("loses them, and has only the machine tainted whose deletion was interrupted", () => {
+    it("has them cleared, and taints only the machine whose deletion was interrupted", () => {
         const urn = (name: string): string => `urn:pulumi:dev::pulumi-kubeadm::command:local:Command::${name}`;
         const [deleting, other, step] = [urn("machines-worker-1"), urn("machines-worker-2"), urn("worker-1-admit")];
         const pending = [deleting, step].map((each) => ({ type: "deleting", resource: { urn: each } }));

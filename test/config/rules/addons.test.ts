@@ -14,7 +14,7 @@ describe("the keys charts and manifests", () => {
         });
     }
 
-    it("complete image names", () => {
+    it("expand short image names", () => {
         assert.deepEqual(
             addonImages(configOf({ charts: [{ ...chart, images: "nginx:1, a/b:2, registry:5000/c:3" }] })),
             ["docker.io/library/nginx:1", "docker.io/a/b:2", "registry:5000/c:3"],

@@ -10,8 +10,8 @@ const aws = {
 };
 const batch = { autoscaling: { min: 0, max: 10 } };
 
-describe("a pool whose instances join by themselves", () => {
-    it("has no nodes with names, and is no pool of those", () => {
+describe("an autoscaling pool", () => {
+    it("has no named nodes, and is listed by autoscalingPools", () => {
         const config = configOf({
             ...aws,
             workerNodes: 0,
@@ -24,14 +24,14 @@ describe("a pool whose instances join by themselves", () => {
         ]);
     });
 
-    it("keeps the control planes for themselves, as any pool of workers does", () => {
+    it("keeps the control planes tainted, like any worker pool", () => {
         assert.deepEqual(configOf({ ...aws, workerNodes: 0, workerPools: { batch } }).controlPlaneTaints, [
             "node-role.kubernetes.io/control-plane:NoSchedule",
         ]);
         assert.deepEqual(configOf({ ...aws, workerNodes: 0 }).controlPlaneTaints, []);
     });
 
-    it("has machines of a type, as the others do", () => {
+    it("accepts an instance type, like other pools", () => {
         assert.deepEqual(
             problemsOf({ ...aws, workerPools: { batch }, awsMachines: { batch: { type: "m7g.large", spot: true } } }),
             [],

@@ -3,7 +3,7 @@ import { configOf, problemsOf } from "../../support/configOf";
 import { chartOf, withCilium } from "../../support/withCilium";
 
 describe("the keys of Cilium", () => {
-    it("take a chart as people copy it, and no kube-proxy", () => {
+    it("accept a pasted chart reference, and kubeProxyMode none", () => {
         const config = configOf({ ...withCilium, kubeProxyMode: "none", ciliumChart: ` v1.20.3@${"A".repeat(64)}\n` });
 
         assert.deepEqual(config.ciliumChart, { version: "1.20.3", sha256: "a".repeat(64) });

@@ -14,7 +14,7 @@ SystemdCgroup = true
 `;
 
 describe("settings of containerd", () => {
-    it("are TOML for all nodes, and for those of a pool", () => {
+    it("are TOML, for all nodes or per pool", () => {
         const config = configOf({
             containerd: "oom_score = -500",
             workerPools: { gpu: { count: 1, containerd: nvidia } },
@@ -24,7 +24,7 @@ describe("settings of containerd", () => {
         assert.equal(config.workerPools["gpu"]?.containerd, nvidia);
     });
 
-    it("are none by default", () => {
+    it("are empty by default", () => {
         const config = configOf({ workerPools: { gpu: { count: 1 } } });
 
         assert.deepEqual([config.containerd, config.workerPools["gpu"]?.containerd], ["", ""]);
@@ -74,7 +74,7 @@ describe("settings of containerd", () => {
         });
     });
 
-    it("of a pool are named with it", () => {
+    it("name the pool in an error about a pool", () => {
         assert.deepEqual(problemsOf({ workerPools: { gpu: { count: 1, containerd: "version = 2" } } }), [
             "workerPools: gpu: containerd: version is always 3 and is set automatically; leave it out",
         ]);

@@ -4,8 +4,8 @@ import { configOf, problemsOf } from "../../support/configOf";
 const flag = { "audit-policy-file": "/etc/kubernetes/files/audit.yaml" };
 const files = { "audit.yaml": "kind: Policy" };
 
-describe("files for flags of the control plane", () => {
-    it("are seen by the components that have a flag with one, each time in another folder of the machine", () => {
+describe("controlPlaneFiles", () => {
+    it("are mounted into components whose flags use them, from a host folder that depends on their content", () => {
         const folders = ["kind: Policy", "kind: Other"].map((text) => {
             const { patches } = configOf({ controlPlaneFiles: { "audit.yaml": text }, apiServerExtraArgs: flag });
             assert.deepEqual(Object.keys(patches), ["kube-apiserver-controlPlaneFiles.json"]);
@@ -26,11 +26,11 @@ describe("files for flags of the control plane", () => {
         assert.notEqual(folders[0], folders[1]);
     });
 
-    it("are nobody's when no flag names one", () => {
+    it("are not mounted if no flag uses them", () => {
         assert.deepEqual(configOf({ controlPlaneFiles: files }).patches, {});
     });
 
-    it("leave a volume of one's own alone that is there when there are none, and are not hidden by it", () => {
+    it("reserve their mount path only if there are any", () => {
         const volume = { name: "own", hostPath: "/etc/own", mountPath: "/etc/kubernetes/files/", readOnly: true };
         const own = { extraVolumes: { apiServer: [volume] }, apiServerExtraArgs: flag };
 
@@ -41,7 +41,7 @@ describe("files for flags of the control plane", () => {
         ]);
     });
 
-    it("can only be read, so no log is one", () => {
+    it("are read-only, so they cannot be a log path", () => {
         const log = { "audit-log-path": "/etc/kubernetes/files/audit.yaml" };
 
         assert.deepEqual(problemsOf({ controlPlaneFiles: files, apiServerExtraArgs: log }), [
@@ -50,7 +50,7 @@ describe("files for flags of the control plane", () => {
         ]);
     });
 
-    it("are refused when a flag names another one", () => {
+    it("are refused when a flag names a file that is not among them", () => {
         const other = { "audit-policy-file": "/etc/kubernetes/files/audit.yml" };
 
         assert.deepEqual(problemsOf({ controlPlaneFiles: files, apiServerExtraArgs: flag }), []);

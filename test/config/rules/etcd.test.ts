@@ -3,7 +3,7 @@ import { etcdNames } from "../../../config/rules/etcd";
 import { configOf, problemsOf } from "../../support/configOf";
 
 describe("external etcd", () => {
-    it("has machines of its own, and stacked etcd none", () => {
+    it("has dedicated machines, unlike stacked etcd", () => {
         assert.deepEqual(etcdNames(configOf({ etcd: "external" })), ["etcd-1", "etcd-2", "etcd-3"]);
         assert.deepEqual(etcdNames(configOf({})), []);
     });

@@ -246,7 +246,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
     ];
 
     for (const { title, given } of accepted) {
-        it(`are accepted when they are ${title}`, () => {
+        it(`are accepted when they are valid fields ${title}`, () => {
             assert.deepEqual(problemsOf(given), []);
         });
     }

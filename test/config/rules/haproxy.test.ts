@@ -3,8 +3,8 @@ import { bastionKeyOf } from "../../support/awsOutputs";
 import { configOf, problemsOf } from "../../support/configOf";
 import { hostsOf } from "../../support/hosts";
 
-describe("haproxy", () => {
-    it("are lines by the section that they belong to", () => {
+describe("HAProxy settings", () => {
+    it("are config lines grouped by section", () => {
         const given = {
             global: "maxconn 4000 # of the machine\n",
             defaults: "timeout client 1h\n",
@@ -14,7 +14,7 @@ describe("haproxy", () => {
         assert.deepEqual(configOf({ haproxy: given }).haproxy, given);
     });
 
-    it("are none by default", () => {
+    it("are empty by default", () => {
         assert.deepEqual(configOf({}).haproxy, {});
     });
 

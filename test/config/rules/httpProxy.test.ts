@@ -31,7 +31,7 @@ describe("httpProxy", () => {
         });
     }
 
-    it("has to be encrypted only with a login", () => {
+    it("must be encrypted only if it contains credentials", () => {
         const problems = (value: string) => readStackFile("dev", `config:\n  httpProxy: ${value}\n`).problems;
 
         assert.deepEqual([httpProxy, "{secure: abc}", "http://me:word@proxy:1"].map(problems), [
@@ -43,7 +43,7 @@ describe("httpProxy", () => {
         ]);
     });
 
-    it("is refused with instances that join by themselves", () => {
+    it("is refused with autoscaling pools", () => {
         const workerPools = { general: { autoscaling: { min: 1, max: 2 } } };
 
         assert.match(
@@ -53,7 +53,7 @@ describe("httpProxy", () => {
     });
 });
 
-describe("the exceptions of a proxy", () => {
+describe("proxy exceptions", () => {
     const always = "localhost 127.0.0.1 169.254.0.0/16 10.244.0.0/16 10.96.0.0/12 .svc .cluster.local";
     const mirrors = { mirror: "https://files/k8s", registryMirrors: { _default: ["https://harbor:5000/v2/k8s"] } };
 
@@ -65,7 +65,7 @@ describe("the exceptions of a proxy", () => {
             " a.com b.com c.com ::1 100.64.0.0/10",
         ],
     ] as const) {
-        it(`have machine and cluster with ${JSON.stringify(given)}`, () => {
+        it(`include local and cluster addresses with ${JSON.stringify(given)}`, () => {
             assert.equal(
                 proxyOf(configOf({ httpProxy, ...mirrors, ...given }))?.exceptions.join(" "),
                 always + expected,
@@ -73,7 +73,7 @@ describe("the exceptions of a proxy", () => {
         });
     }
 
-    it("are no patterns", () => {
+    it("cannot be address patterns", () => {
         assert.deepEqual(problemsOf({ httpProxy, noProxy: ["10.*"] }), [
             'noProxy: "10.*" is not a name, an address or a CIDR; use a value such as example.com or 10.0.0.0/8',
         ]);

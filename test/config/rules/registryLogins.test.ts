@@ -20,7 +20,7 @@ describe("registryLogins", () => {
         });
     });
 
-    it("are none by default, which is no secret", () => {
+    it("accept an empty map", () => {
         assert.deepEqual(configOf({ registryLogins: {} }).registryLogins, {});
     });
 
@@ -48,7 +48,7 @@ describe("registryLogins", () => {
         });
     });
 
-    it("are not for pools whose user data would have them", () => {
+    it("are refused with autoscaling pools, whose user data would expose them", () => {
         const problems = problemsOf({
             platform: "aws",
             registryLogins: logins,

@@ -12,7 +12,7 @@ describe("registryMirrors", () => {
         assert.deepEqual(configOf({ registryMirrors: given }).registryMirrors, given);
     });
 
-    it("are none by default", () => {
+    it("are empty by default", () => {
         assert.deepEqual(configOf({}).registryMirrors, {});
     });
 

@@ -55,7 +55,7 @@ describe("snapshots in S3", () => {
     const onAws = { platform: "aws", awsZones: zones, awsAllowedCidrs: ["203.0.113.7/32"], etcdSnapshotsLogin: "" };
     const at = (more: object): Record<string, unknown> => ({ etcdSnapshots: { ...toS3.etcdSnapshots, ...more } });
 
-    it("are configured in ordinary spellings", () => {
+    it("accept common spellings of their settings", () => {
         const config = configOf({
             ...at({ to: " S3://backups//prod/", endpoint: "S3.example.com:443/" }),
             etcdSnapshotsLogin: "AWS_ACCESS_KEY_ID: 007\nSecretAccessKey: a/b+c\n",

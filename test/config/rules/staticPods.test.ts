@@ -4,7 +4,7 @@ import { configOf, problemsOf } from "../../support/configOf";
 const audit = { name: "audit", hostPath: "/srv/audit", mountPath: "/etc/kubernetes/audit" };
 
 describe("volumes and variables of static pods", () => {
-    it("are read by component, a volume with all of its fields", () => {
+    it("are read per component, with defaults for omitted volume fields", () => {
         const config = configOf({
             extraVolumes: {
                 apiServer: [audit, { ...audit, name: "b", mountPath: "/b", readOnly: true, pathType: "File" }],
@@ -21,7 +21,7 @@ describe("volumes and variables of static pods", () => {
         assert.deepEqual(config.extraEnvs, { scheduler: { GOGC: "90" } });
     });
 
-    it("are none by default", () => {
+    it("are empty by default", () => {
         const { extraVolumes, extraEnvs } = configOf({});
 
         assert.deepEqual([extraVolumes, extraEnvs], [{}, {}]);
@@ -105,20 +105,20 @@ describe("volumes and variables of static pods", () => {
         });
     });
 
-    it("refuse a component that is no static pod of kubeadm's control plane", () => {
+    it("refuse a component that is not a control plane static pod", () => {
         assert.deepEqual(problemsOf({ extraVolumes: { kubelet: [] }, extraEnvs: { apiserver: {} } }), [
             'extraVolumes: "kubelet" is not known; static pods are apiServer, controllerManager, scheduler',
             'extraEnvs: "apiserver" is not known; static pods are apiServer, controllerManager, scheduler',
         ]);
     });
 
-    it("refuse what is not a valid variable name", () => {
+    it("refuse an invalid variable name", () => {
         assert.deepEqual(problemsOf({ extraEnvs: { apiServer: { "A=B": "c" } } }), [
             'extraEnvs: apiServer: "A=B" is not a valid variable name; for example HTTPS_PROXY',
         ]);
     });
 
-    it("lead over a proxy only what is not the cluster's own", () => {
+    it("require NO_PROXY with HTTPS_PROXY", () => {
         const proxy = { HTTPS_PROXY: "http://proxy.example.com:3128" };
 
         assert.deepEqual(problemsOf({ extraEnvs: { apiServer: { ...proxy, NO_PROXY: "10.0.0.0/8,.svc" } } }), []);
@@ -128,13 +128,13 @@ describe("volumes and variables of static pods", () => {
         ]);
     });
 
-    it("may be where kubeadm has none for the same component", () => {
+    it("may use a path that kubeadm mounts only into other components", () => {
         const pki = { name: "pki", hostPath: "/etc/kubernetes/pki", mountPath: "/etc/kubernetes/pki", readOnly: true };
 
         assert.deepEqual(problemsOf({ extraVolumes: { scheduler: [pki] } }), []);
     });
 
-    it("let a flag name a file that a volume shows", () => {
+    it("let a flag name a file in a mounted volume", () => {
         const apiServerExtraArgs = { "audit-policy-file": "/etc/kubernetes/audit/policy.yaml" };
         const slashed = { ...audit, mountPath: "/etc/kubernetes/audit/" };
 

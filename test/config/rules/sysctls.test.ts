@@ -3,7 +3,7 @@ import { configOf, problemsOf } from "../../support/configOf";
 import { scriptText } from "../../support/programScripts";
 
 describe("sysctls", () => {
-    it("are kernel parameters by name, each value as its text", () => {
+    it("map kernel parameter names to string values", () => {
         const given = {
             "vm.max_map_count": 262144,
             "fs.inotify.max_user_instances": 8192,
@@ -22,17 +22,17 @@ describe("sysctls", () => {
         assert.deepEqual(configOf({ sysctls: given }).sysctls, Object.fromEntries(texts));
     });
 
-    it("are none by default, so that a stack without them records none", () => {
+    it("are omitted from the configuration when empty", () => {
         assert.equal("sysctls" in configOf({ sysctls: {} }), false);
     });
 
-    it("leave kube-proxy's parameters to the user where there is none", () => {
+    it("may set kube-proxy's parameters if kube-proxy is disabled", () => {
         const sysctls = { "net.netfilter.nf_conntrack_max": 524288 };
 
         assert.deepEqual(problemsOf({ sysctls, kubeProxyMode: "none", cni: "none" }), []);
     });
 
-    it("refuse to undo what prepare.sh sets, but for one time limit; a new line there needs one in config/rules/sysctls.ts", () => {
+    it("cannot undo prepare.sh's settings, except one timeout; add new settings to config/rules/sysctls.ts", () => {
         const [, settings = ""] = /<<'SETTINGS'\n(.*?)\nSETTINGS\n/s.exec(scriptText("prepare.sh")) ?? [];
         const names = settings.split("\n").map((line) => line.replace(/ = .*/, ""));
 

@@ -186,7 +186,7 @@ describe("values", () => {
     ];
 
     for (const { title, typed, written } of meant) {
-        it(`are read as they are meant: ${title}`, () => {
+        it(`are normalized: ${title}`, () => {
             assert.deepEqual(parseConfig(platforms, "dev", typed), configOf(written));
         });
     }

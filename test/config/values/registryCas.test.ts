@@ -11,7 +11,7 @@ describe("registryCas", () => {
         ["that was copied from JSON", pem.replaceAll("\n", "\\n"), pem],
         ["with two certificates and words between them", `subject=one\n${pem}'''two\n${pem}`, pem + pem],
     ] as const) {
-        it(`takes a text ${title}`, () => {
+        it(`accepts PEM text ${title}`, () => {
             assert.deepEqual(configOf({ registryCas: { "Harbor.example.com:5000": text } }).registryCas, {
                 "harbor.example.com:5000": expected,
             });

@@ -6,12 +6,12 @@ const [ed25519 = ""] = hostKeys;
 const ecdsa = `ecdsa-sha2-nistp256 AAAAE2VjZHNhLXNoYTItbmlzdHAyNTYAAAAIbmlzdHAyNTYAAABBB${"a".repeat(87)}=`;
 
 describe("a host key", () => {
-    it("may be an ecdsa one, which machines in FIPS mode have", () => {
+    it("may be ed25519, or ecdsa as in FIPS mode", () => {
         assert.equal(hostKeyProblem(ecdsa, "the machine"), undefined);
         assert.equal(hostKeyProblem(ed25519, "the machine"), undefined);
     });
 
-    it("is told where it is when it is of another kind", () => {
+    it("of another type is refused, with the paths of supported keys", () => {
         assert.equal(
             hostKeyProblem("ssh-rsa AAAAB3", "the machine"),
             '"ssh-rsa AAAAB3" is neither an ed25519 nor an ecdsa host key; copy the key from the machine\'s ' +
@@ -19,14 +19,14 @@ describe("a host key", () => {
         );
     });
 
-    it("is found in a line of a .pub file, and of ssh-keyscan", () => {
+    it("is extracted from a .pub file or ssh-keyscan output", () => {
         assert.equal(hostKeyOf(`${ed25519} root@worker-1\n`), ed25519);
         assert.equal(hostKeyOf(`10.0.0.21 ${ed25519}`), ed25519);
     });
 });
 
 describe("a private key", () => {
-    it("has the line ends that ssh takes, whatever wrote its file", () => {
+    it("is normalized to LF line endings without a BOM", () => {
         assert.equal(
             privateKey("\uFEFF-----BEGIN KEY-----\r\nAAAA\r\n-----END KEY-----\r\n"),
             "-----BEGIN KEY-----\nAAAA\n-----END KEY-----\n",
@@ -35,7 +35,7 @@ describe("a private key", () => {
 });
 
 describe("user names", () => {
-    it("may be those of useradd and of directory services", () => {
+    it("may come from useradd or a directory service", () => {
         const names = ["jane.doe", "Admin", "10042", "jane@ad.example.com", "sa_123456789012345678901_example_com"];
 
         assert.deepEqual(

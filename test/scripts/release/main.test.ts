@@ -34,7 +34,7 @@ describe("npm run release", () => {
         folder.remove();
     });
 
-    it("writes tarball and notes, and leaves the tag to a command that it prints", () => {
+    it("writes the tarball and notes, and prints the tag command without running it", () => {
         const { status, stdout, stderr } = release();
 
         assert.equal(status, 0, stderr);
@@ -44,7 +44,7 @@ describe("npm run release", () => {
         assert.equal(folder.bash(`${tag}; git tag --format='%(tag) %(contents)'`).stdout, `v1.2.0 ${notes}\n`);
     });
 
-    it("names all problems at once", () => {
+    it("reports all problems at once", () => {
         const { status, stderr } = release("git tag -am A v1.2.0; git commit --allow-empty -m B; echo >>LICENSE");
 
         assert.equal(status, 1);

@@ -64,7 +64,7 @@ describe("pulumi-kubeadm backup", () => {
         assert.equal(statSync(join(folder, `.state/dev/backups/${manual}`)).mode & 0o777, 0o600);
     });
 
-    it("fetches it unharmed where the login shell prints a greeting", () => {
+    it("fetches an intact snapshot when the login shell prints a greeting", () => {
         write("control-plane-1/greeting", "Welcome to control-plane-1!\nYou have mail");
         onControlPlane(1, manual, "what etcd knew\n\0\n\nwithout a last line end");
 
@@ -130,7 +130,7 @@ describe("pulumi-kubeadm backup", () => {
         assert.equal(backup().stderr.split("\n")[0], "etcd-1: taking a snapshot of etcd");
     });
 
-    it("fetches one that a machine has", () => {
+    it("fetches an existing snapshot from a machine", () => {
         onControlPlane(2, scheduled, "what etcd knew then");
 
         const run = backup(`control-plane-2:${onMachine}/${scheduled}`);
@@ -150,7 +150,7 @@ describe("pulumi-kubeadm backup", () => {
         assert.equal(existsSync(join(folder, `.state/dev/backups/${manual}`)), false);
     });
 
-    it("keeps one that is here when the machine does not answer the next time", () => {
+    it("keeps the local copy when a second download fails", () => {
         onControlPlane(1, scheduled, "what etcd knew then");
         backup(`control-plane-1:${onMachine}/${scheduled}`);
         const noted = read(`.state/dev/backups/${scheduled}.sha256`);
@@ -184,7 +184,7 @@ describe("pulumi-kubeadm backup", () => {
         assert.deepEqual(readdirSync(join(folder, "tmp/with space")), [".keep"]);
     });
 
-    it("lists the snapshots here and on each member", () => {
+    it("lists the snapshots on this computer and on each member", () => {
         write(`.state/dev/backups/${manual}`, "local");
         onControlPlane(2, scheduled, "what etcd knew then");
 
@@ -200,7 +200,7 @@ describe("pulumi-kubeadm backup", () => {
         ]);
     });
 
-    it("fails when the snapshot does not get to the stack's bucket, and keeps it here", () => {
+    it("fails when the upload to the stack's bucket fails, and keeps the local copy", () => {
         write("outputs", JSON.stringify(outputsWithAccess(3, { bucket: { to: "s3://backups" } })));
         onControlPlane(1, manual, "what etcd knew");
 
@@ -211,7 +211,7 @@ describe("pulumi-kubeadm backup", () => {
         assert.equal(read(run.stdout.trim()), "what etcd knew");
     });
 
-    it("proves the newest snapshot or the one that is named, and fails as the drill does", () => {
+    it("test-restores the newest or the named snapshot, and returns the drill's exit code", () => {
         ["scripts/docker.sh", "scripts/download-mirror.sh", "scripts/machine-image.sh"].forEach((script) => {
             write(script, "#!/bin/sh\nensure_docker() { :; }\n");
         });

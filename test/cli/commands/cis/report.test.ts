@@ -14,7 +14,7 @@ describe("the report of the CIS benchmark", () => {
         });
     }
 
-    it("counts by machine, and has a failed check once", () => {
+    it("counts per machine, and lists each failed check once", () => {
         const checks = ["worker-1", "worker-2"].flatMap((name) => checksOf(name, { "4.1.1": "PASS", "4.1.9": "FAIL" }));
 
         assert.deepEqual(reportOf(checks, false).text.split("\n\n"), [

@@ -36,7 +36,7 @@ describe("Gateway API's conformance suite", () => {
         assert.equal(cleanUps(), 2);
     });
 
-    it("fails with a test, or with the program", async () => {
+    it("fails if a test or the test binary fails", async () => {
         assert.deepEqual(await run(`${passed}    --- FAIL: Gateway/Two (2.00s)`, 1), [
             1,
             "failed: Two",
@@ -51,7 +51,7 @@ describe("Gateway API's conformance suite", () => {
         await assert.rejects(run("PASS", 0, "typo"), /matches no core test/);
     });
 
-    it("tells a missing GatewayClass from an unreachable cluster", async () => {
+    it("distinguishes a missing GatewayClass from an unreachable cluster", async () => {
         for (const kubectl of ["", "[[ $3 != crd ]] || echo found"]) {
             sandbox.stub("kubectl", kubectl);
             await assert.rejects(cluster.check(), /no GatewayClass traefik; .*ingress: traefik.*gatewayApi: true/);

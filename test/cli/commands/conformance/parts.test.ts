@@ -21,7 +21,7 @@ describe("conformance in parts", () => {
         rmSync(folder, { recursive: true });
     });
 
-    it("goes on after its death with what failed or has not run", async () => {
+    it("resumes after a crash with the specs that failed or did not run", async () => {
         const first = [result("a"), result("b", "why")];
         const dying = runBy((part) =>
             part.includes(serial) ? Promise.reject(new Error("dead")) : Promise.resolve(first),
@@ -34,7 +34,7 @@ describe("conformance in parts", () => {
         assert.match(readFileSync(join(folder, "junit_01.xml"), "utf8"), /failures="0" skipped="0"/);
     });
 
-    it("begins no part after Ctrl-C", async () => {
+    it("starts no further part after Ctrl-C", async () => {
         const results = await runBy((part) => {
             controller.abort();
             return Promise.resolve(part.slice(0, 1));

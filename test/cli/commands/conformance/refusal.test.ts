@@ -17,7 +17,7 @@ describe("a request for conformance", () => {
         ["no spec at a time", { parallel: "0" }, usual, /--parallel is "0"; it must be/],
         ["all specs and some", { whole: true, only: "DNS" }, usual, /cannot be combined with --only/],
     ] as const) {
-        it(`is judged with ${title}`, () => {
+        it(`is validated with ${title}`, () => {
             assert.match(
                 refusalOf({ parallel: "4", whole: false, yes: true, ...request }, described) ?? "taken",
                 expected,

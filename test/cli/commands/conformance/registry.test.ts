@@ -10,7 +10,7 @@ import { writeIn } from "../../../support/writeIn";
 
 const sumOf = (text: string): string => createHash("sha256").update(text).digest("hex");
 
-describe("the registry of stand-ins", () => {
+describe("the registry of stand-in images", () => {
     let folder: string;
     let server: Server;
     let port: number;
@@ -31,7 +31,7 @@ describe("the registry of stand-ins", () => {
         rmSync(folder, { recursive: true });
     });
 
-    it("leads from a tag to the layers", async () => {
+    it("serves the manifest and layers of a tag", async () => {
         const digest = (await get("manifests/1")).headers.get("docker-content-digest") ?? "";
         const manifest = await (await get(`manifests/${digest}`)).text();
         const { layers } = JSON.parse(manifest) as { layers: [{ digest: string }] };
@@ -41,7 +41,7 @@ describe("the registry of stand-ins", () => {
     });
 
     for (const path of ["manifests/2", "blobs/manifest.json", "tags/list"]) {
-        it(`does not have ${path}`, async () => {
+        it(`returns 404 for ${path}`, async () => {
             assert.equal((await get(path)).status, 404);
         });
     }

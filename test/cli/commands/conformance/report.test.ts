@@ -16,12 +16,12 @@ describe("the report of conformance", () => {
             "FAILED BEFORE a\n    why\n2 of 2 specs passed, 0 failed, 0 not run",
         ],
     ] as const) {
-        it(`tells of ${title}`, () => {
+        it(`summarizes ${title}`, () => {
             assert.deepEqual(summaryOf(specs, results), { text, isPassed });
         });
     }
 
-    it("is XML whatever a failure says", () => {
+    it("escapes failure messages in JUnit XML", () => {
         const xml = junitOf(specs, [result("a", '<"&\u001b>')]);
 
         assert.match(xml, /tests="2" errors="0" failures="1" skipped="1"/);

@@ -32,7 +32,7 @@ describe("results in Ginkgo's report", () => {
 });
 
 describe("parts of the suite", () => {
-    it("have each spec once, and serial ones apart and last", () => {
+    it("contain each spec once, with serial specs in separate parts at the end", () => {
         const specs = Array.from({ length: 214 }, (_, index) => ({ ...result(`s${index}`), isSerial: index < 12 }));
 
         const parts = partsLeft(specs, []);
@@ -44,7 +44,7 @@ describe("parts of the suite", () => {
         );
     });
 
-    it("are chosen by names that stay text", () => {
+    it("select specs by their regex-escaped names", () => {
         const focus = new RegExp(focusOf(result("[sig-a] (root,0644) a.b")));
 
         assert.match("suite [sig-a] (root,0644) a.b", focus);

@@ -10,7 +10,7 @@ const stackFile = ".state/dev/backend/.pulumi/stacks/pulumi-kubeadm/dev.json";
 const theirs = { PULUMI_BACKEND_URL: "s3://states" };
 const destroyed = ["destroy --yes --skip-preview --stack dev --skip-plugin-pre-install", "stack rm --yes"];
 
-/** A backend of the user's has the stack where there is a file `theirs`. */
+/** A fake pulumi. The user's backend has the stack if the file `theirs` exists. */
 const pulumi = String.raw`
 [[ $1 != version ]] || { echo v3.259.0; exit; }
 [[ $* != *"stack select"* || $* == *--create* || -e $FOLDER/theirs ]] || { echo "error: no stack named 'dev' found" >&2; exit 6; }`;
@@ -36,7 +36,7 @@ describe("npm stop", () => {
         rmSync(folder, { recursive: true });
     });
 
-    it("destroys the cluster and leaves nothing of it", () => {
+    it("destroys the cluster and removes its local state", () => {
         startedHere();
 
         const run = stop();
@@ -52,7 +52,7 @@ describe("npm stop", () => {
         { title: "a token", env: { PULUMI_ACCESS_TOKEN: "pul-1" }, named: "Pulumi Cloud (PULUMI_ACCESS_TOKEN)" },
     ];
     choices.forEach(({ title, env, login, named }) => {
-        it(`refuses another backend, by ${title}, than the one that has the cluster`, () => {
+        it(`refuses a backend selected by ${title} if the cluster is in another backend`, () => {
             startedHere();
             write(".pulumi/credentials.json", JSON.stringify({ current: login ?? "" }));
 
@@ -72,7 +72,7 @@ describe("npm stop", () => {
     });
 
     ["", "?metadata=skip"].forEach((query) => {
-        it(`takes the backend that it told the user to name${query && `, with ${query}`}`, () => {
+        it(`accepts the backend URL that its error suggests${query && `, with ${query}`}`, () => {
             startedHere();
             const env = { PULUMI_BACKEND_URL: `file://${folder}/.state/dev/backend${query}`, PULUMI_ACCESS_TOKEN: "p" };
 
@@ -81,7 +81,7 @@ describe("npm stop", () => {
         });
     });
 
-    it("refuses to forget a cluster that is in a backend of the user's when none is chosen", () => {
+    it("refuses to forget a cluster in the user's backend when no backend is selected", () => {
         write(".state/dev/kubeconfig", "the kubeconfig");
 
         const run = stop();
@@ -92,7 +92,7 @@ describe("npm stop", () => {
         assert.ok(existsSync(join(folder, ".state/dev/kubeconfig")));
     });
 
-    it("keeps a backend here that is not the one that it destroyed", () => {
+    it("keeps the built-in backend after destroying a stack in another backend", () => {
         ["kubeconfig", "passphrase", "backend/.pulumi/meta.yaml"].forEach((file) => {
             write(`.state/dev/${file}`, "content");
         });
@@ -105,7 +105,7 @@ describe("npm stop", () => {
         assert.deepEqual(readdirSync(join(folder, ".state/dev")).sort(), ["backend", "passphrase"]);
     });
 
-    it("sees to Docker before it destroys machines that are containers", () => {
+    it("checks Docker before it destroys local machines", () => {
         startedHere();
 
         stop();
@@ -116,7 +116,7 @@ describe("npm stop", () => {
         assert.ok(seen.slice(0, destroy).every((line) => line.startsWith("docker info")));
     });
 
-    it("removes what an interrupted run made and never recorded", () => {
+    it("removes containers and networks that an interrupted run never recorded", () => {
         write(".state/dev/passphrase", "content");
 
         assert.equal(stop().status, 0);
@@ -125,7 +125,7 @@ describe("npm stop", () => {
         assert.equal(existsSync(join(folder, ".state")), false);
     });
 
-    it("leaves alone local machines when the cluster is one of other machines, whatever its name", () => {
+    it("keeps local machines when the cluster is on another platform", () => {
         write("Pulumi.dev.yaml", "config:\n  'pulumi-kubeadm:platform': 'aws'\n");
         write(".state/dev/passphrase", "content");
 
@@ -133,21 +133,21 @@ describe("npm stop", () => {
         assert.deepEqual([...calls("docker rm"), ...calls("docker network rm")], []);
     });
 
-    it("leaves alone the machines of a cluster that another checkout made", () => {
+    it("keeps the machines of a cluster that another checkout created", () => {
         const run = stop();
 
         assert.equal(run.status, 0, run.stderr);
         assert.deepEqual([...calls("docker rm"), ...calls("docker network rm")], []);
     });
 
-    it("destroys what only a backend of the user's knows of", () => {
+    it("destroys a stack that exists only in the user's backend", () => {
         write("theirs", "");
 
         assert.equal(stop(theirs).status, 0);
         assert.deepEqual(destroying(), destroyed);
     });
 
-    it("makes no stack to destroy where a backend of the user's has none", () => {
+    it("does not create a stack that the user's backend lacks", () => {
         const run = stop(theirs);
 
         assert.equal(run.status, 0, run.stderr);
@@ -155,7 +155,7 @@ describe("npm stop", () => {
         assert.deepEqual(calls(`pulumi --cwd ${folder} `), ["--non-interactive stack select dev"]);
     });
 
-    it("does not say that it is stopped where the backend does not answer", () => {
+    it("fails if the backend is unreachable", () => {
         write(".state/dev/login-key", "the login key");
         stub("pulumi", '[[ $1 == version ]] && echo v3.259.0 || { echo "error: no such bucket"; exit 255; }');
 
@@ -248,7 +248,7 @@ describe("npm stop", () => {
             startedHere();
         });
 
-        it("destroys nothing while a controller has load balancers, and names what they are for", () => {
+        it("destroys nothing while a controller has load balancers, and lists the objects that own them", () => {
             stub(
                 "kubectl",
                 `case $* in
@@ -266,14 +266,14 @@ describe("npm stop", () => {
             assert.ok(existsSync(join(folder, stackFile)));
         });
 
-        it("destroys one that has none, and knows no Gateways", () => {
+        it("destroys a cluster without load balancers or the Gateway API", () => {
             stub("kubectl", "[[ $* != *gateways* ]] && echo 'Service default/kubernetes '");
 
             assert.doesNotMatch(stop().stderr, /load balancers/);
             assert.deepEqual(destroying(), destroyed);
         });
 
-        it("destroys one that does not answer, and says what may be left", () => {
+        it("destroys an unreachable cluster, and warns of leftover load balancers", () => {
             stub("kubectl", "exit 1");
 
             assert.match(stop().stderr, /load balancers that have the tag elbv2\.k8s\.aws\/cluster: dev\n/);
@@ -303,7 +303,7 @@ describe("npm stop", () => {
         });
     }
 
-    /** What was destroyed, without the flags of each backend. */
+    /** The destroy and stack rm calls, without backend-specific flags. */
     function destroying(): string[] {
         return calls(`pulumi --cwd ${folder} `).flatMap(
             (line) => /^(destroy .*-install|stack rm --yes)/.exec(line)?.slice(1) ?? [],

@@ -7,7 +7,7 @@ const file = { path: "site/v1/kubeadm", checksums: "site/v1/sums" };
 const sha256 = createHash("sha256").update("program").digest("hex");
 const line = `${sha256}  ${file.path}\n`;
 
-describe("the folder of a web server", () => {
+describe("filling a mirror folder", () => {
     const { PATH = "" } = process.env;
     let disk: FakeNode;
     const add = (from?: string) => addFile(file, { into: disk.path("/www"), from: from && disk.path(from) });
@@ -27,7 +27,7 @@ describe("the folder of a web server", () => {
         process.env.PATH = PATH;
     });
 
-    it("gets a file anew that was damaged, and keeps other versions", async () => {
+    it("downloads a corrupt file again, and keeps other versions", async () => {
         const list = line.replace("v1", "v0") + line;
         disk.write("/www/SHA256SUMS", list);
         disk.write(`/www/${file.path}`, "prog");
@@ -43,7 +43,7 @@ describe("the folder of a web server", () => {
         alone: sha256,
         "in a list": `${"0".repeat(64)}  a\n${sha256} *kubeadm\n`,
     })) {
-        it(`gets a file from a vendor who has its checksum ${form}`, async () => {
+        it(`downloads a file whose vendor publishes its checksum ${form}`, async () => {
             disk.write(`/from/${file.checksums}`, sums);
 
             await add();
@@ -56,7 +56,7 @@ describe("the folder of a web server", () => {
         [file.path, /the file's checksum is not/],
         ["SHA256SUMS", /has no checksum for the requested file/],
     ] as const) {
-        it(`gets nothing where ${path} was changed`, async () => {
+        it(`stores nothing if ${path} was changed`, async () => {
             disk.write(`/from/${path}`, "other");
 
             await assert.rejects(add("/from"), expected);

@@ -10,7 +10,7 @@ function optionsOf(line: string): Options {
 }
 
 describe("the options of npm run mirror", () => {
-    it("take architectures as uname says them too", () => {
+    it("accept uname's architecture names too", () => {
         assert.deepEqual(optionsOf("--architecture=x86_64 --architecture=arm64").architectures, ["amd64", "arm64"]);
     });
 

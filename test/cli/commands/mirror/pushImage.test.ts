@@ -29,7 +29,7 @@ describe("pushing Traefik from a folder", () => {
         );
     };
 
-    it("takes the official image", async () => {
+    it("accepts the official image", async () => {
         await push("manifest.json");
 
         assert.equal(sandbox.calls("skopeo").length, 1);

@@ -25,7 +25,7 @@ describe("pulumi-kubeadm prepare", () => {
         folder.remove();
     });
 
-    it("runs a program with the toolchain and its plugins, and has its exit code", () => {
+    it("runs a program with the toolchain and its plugins, and returns its exit code", () => {
         const program = `sh -c 'echo "$PULUMI_KUBEADM_SOURCE $PATH"; exit 7'`;
 
         const run = folder.bash(`pulumi-kubeadm prepare --offline --plugins-on-path -- ${program}`);

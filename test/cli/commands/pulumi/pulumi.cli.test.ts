@@ -6,12 +6,12 @@ import { dirname, join } from "node:path";
 import { type ScriptFolder, scriptFolder } from "../../../support/scriptFolder";
 import { equippedFolder, theirs } from "../../../support/userBackend";
 
-/** A backend that has no stack but those that were made. */
+/** A backend that has no stacks until they are created. */
 const pulumi = `
 [[ $1 != version ]] || { echo v3.259.0; exit; }
 [[ $* != *"stack select"* || $* == *--create* ]] || { echo "error: no stack named 'dev' found" >&2; exit 6; }`;
 
-describe("a stack that a backend of the user's does not have", () => {
+describe("a stack that is missing from the user's backend", () => {
     let folder: ScriptFolder;
 
     beforeEach(() => {
@@ -25,7 +25,7 @@ describe("a stack that a backend of the user's does not have", () => {
     });
 
     ["preview --diff", "up", "stack output nodes", "config"].forEach((command) => {
-        it(`is not made by ${command}`, () => {
+        it(`is not created by ${command}`, () => {
             const run = folder.bash(`pulumi-kubeadm pulumi ${command}`, theirs);
 
             assert.equal(run.status, 1);
@@ -44,13 +44,13 @@ describe("a stack that a backend of the user's does not have", () => {
         { command: "stack import", then: ["stack import --stack dev"] },
     ];
     making.forEach(({ command, then }) => {
-        it(`is made by ${command}, which puts something into it`, () => {
+        it(`is created by ${command}, which writes to it`, () => {
             assert.equal(folder.bash(`pulumi-kubeadm pulumi ${command}`, theirs).status, 0);
             assert.deepEqual(calls(), ["stack select --create dev", ...then]);
         });
     });
 
-    it("is named with its organization, and its files without", () => {
+    it("is passed to pulumi with its organization", () => {
         folder.stub("pulumi", "[[ $1 != version ]] || echo v3.259.0");
 
         const run = folder.bash("pulumi-kubeadm pulumi preview", { ...theirs, PULUMI_STACK: "acme/dev" });
@@ -62,7 +62,7 @@ describe("a stack that a backend of the user's does not have", () => {
         ]);
     });
 
-    it("has no organization where nobody is logged in", () => {
+    it("cannot name an organization without a login", () => {
         const run = folder.bash("pulumi-kubeadm pulumi preview", {
             PULUMI_KUBEADM_SOURCE: "online",
             PULUMI_STACK: "acme/dev",
@@ -173,7 +173,7 @@ describe("pulumi with the built-in backend", () => {
         assert.deepEqual(folder.calls("pulumi --cwd "), [`${state} stack rm --yes dev`]);
     });
 
-    it("exits as pulumi does", () => {
+    it("returns pulumi's exit code", () => {
         assert.equal(run("up").status, 42);
     });
 

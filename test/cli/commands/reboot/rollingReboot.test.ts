@@ -3,14 +3,14 @@ import { type Action, type Rebootable, rollingReboot } from "../../../../cli/com
 import type { DescribedMachine } from "../../../../cli/stack/described";
 import { describedCluster, healthyNodes, seenCluster } from "../../../support/seenCluster";
 
-/** Machines that do at once what they are told. */
+/** A cluster whose operations complete immediately. */
 class FakeCluster implements Rebootable {
     readonly described = describedCluster();
     readonly log: string[] = [];
     readonly drained = new Map<string, string>();
     readonly dead = new Set<string>();
     readonly needy: Set<string>;
-    /** What else happens at a line of the log. */
+    /** Callbacks, by the log line that triggers them. */
     events: Readonly<Record<string, () => unknown>> = {};
 
     constructor(...needy: readonly string[]) {
@@ -65,7 +65,7 @@ describe("a rolling reboot", () => {
         ["named machines alone", ["worker-2"], ["worker-1", "control-plane-2"], two],
         ["all", [], "all", ["control-plane-1", "control-plane-2", "control-plane-3", "worker-1", "worker-2"]],
     ] as const) {
-        it(`takes ${title}`, async () => {
+        it(`reboots ${title}`, async () => {
             const cluster = new FakeCluster(...needy);
 
             await rollingReboot(cluster, named);
@@ -107,7 +107,7 @@ describe("a rolling reboot", () => {
         ["reboot control-plane-2", "control-plane-2"],
         ["uncordon control-plane-2", "worker-2"],
     ] as const) {
-        it(`goes no further when ${dies} dies at ${line}, and later reboots each machine once`, async () => {
+        it(`stops when ${dies} dies at ${line}, and reboots each machine only once when resumed`, async () => {
             const cluster = new FakeCluster();
             cluster.events = { [line]: () => cluster.dead.add(dies) };
 
@@ -121,7 +121,7 @@ describe("a rolling reboot", () => {
         });
     }
 
-    it("does not take a machine for rebooted that has not gone down", async () => {
+    it("does not count a machine as rebooted if it never went down", async () => {
         const cluster = new FakeCluster();
         cluster.events = { "reboot worker-1": () => cluster.needy.add("worker-1") };
 

@@ -35,7 +35,7 @@ describe("pulumi-kubeadm status", () => {
         checkout.remove();
     });
 
-    it("asks all machines and tells by its exit code that something is wrong", () => {
+    it("queries all machines and reports a problem through its exit code", () => {
         const run = status();
 
         assert.equal(run.status, 1, run.stderr);
@@ -121,7 +121,7 @@ describe("pulumi-kubeadm status", () => {
         assert.deepEqual(readdirSync(join(folder, "tmp")), [".keep"]);
     });
 
-    it("removes the credentials when a signal ends it", () => {
+    it("removes the credentials when a signal terminates it", () => {
         write("state", exportedState(exportedComponent("east", outputs)));
         write(
             "bin/ssh",
@@ -183,7 +183,7 @@ describe("pulumi-kubeadm status", () => {
         });
     });
 
-    it("explains itself without a cluster", () => {
+    it("prints its help without a cluster", () => {
         rmSync(join(folder, ".state"), { recursive: true });
 
         const run = status("--help");

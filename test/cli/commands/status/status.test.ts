@@ -9,7 +9,7 @@ function status(differences: Differences = {}) {
 }
 
 describe("the status of a cluster", () => {
-    it("holds all that is shown, as plain values", () => {
+    it("contains everything that is displayed, as plain values", () => {
         assert.deepEqual(status(), {
             schema: 1,
             stack: "prod",
@@ -129,7 +129,7 @@ describe("the status of a cluster", () => {
         });
     });
 
-    it("shows of a silent machine what the API knows", () => {
+    it("shows the API's data for an unreachable machine", () => {
         const seen = status({ machines: { "worker-1": "timed out" } });
 
         assert.deepEqual(seen.nodes[1], {
@@ -146,7 +146,7 @@ describe("the status of a cluster", () => {
         assert.deepEqual(seen.drift[2], { machine: "worker-1", health: "unknown", files: null, changed: [] });
     });
 
-    it("counts the votes that etcd counts, those of members that nobody described too", () => {
+    it("counts all of etcd's voting members, including unconfigured ones", () => {
         const etcd = {
             ...etcdAnswers(["control-plane-1"], "control-plane-1"),
             members: JSON.stringify({ members: [{ ID: "101" }, { ID: "102" }, { ID: "103", isLearner: true }] }),
@@ -156,7 +156,7 @@ describe("the status of a cluster", () => {
         assert.equal(status({ machines: { "control-plane-1": "timed out" } }).etcdVoters, 1);
     });
 
-    it("does not know the member of etcd on a silent machine", () => {
+    it("reports the etcd member of an unreachable machine as unknown", () => {
         assert.deepEqual(status({ machines: { "control-plane-1": "timed out" } }).etcd, [
             {
                 name: "control-plane-1",
@@ -170,7 +170,7 @@ describe("the status of a cluster", () => {
         ]);
     });
 
-    it("does not take nodes for healthy of which the API says nothing", () => {
+    it("reports nodes as unknown if the API is unreachable", () => {
         const rows = status({ api: "timed out" }).nodes.map(({ name, health, state }) => [name, health, state]);
 
         assert.deepEqual(rows, [
@@ -179,7 +179,7 @@ describe("the status of a cluster", () => {
         ]);
     });
 
-    it("shows nodes that nobody described, and those that are missing", () => {
+    it("shows unconfigured and missing nodes", () => {
         const stray = {
             name: "stray",
             isReady: false,

@@ -47,7 +47,7 @@ worker-1         ok      4      -
         );
     });
 
-    it("ends with what was found and what to do, the worst first", () => {
+    it("ends with findings and advice, most severe first", () => {
         const scheduler = "/etc/kubernetes/manifests/kube-scheduler.yaml";
 
         const shown = textOf({

@@ -23,14 +23,14 @@ describe("npm start -- --reviewed", () => {
         folder.remove();
     });
 
-    it("updates the cluster when that does what was reviewed", () => {
+    it("updates the cluster if the update matches the review", () => {
         const run = start("--reviewed reviewed.json");
 
         assert.equal(run.status, 0, run.stderr);
         assert.equal(updates().length, 1);
     });
 
-    it("does nothing else, and says what is different", () => {
+    it("refuses an update that differs, and reports the differences", () => {
         folder.write("preview", previewOf("worker-4", "secret one"));
 
         const run = start("--reviewed=reviewed.json");
@@ -43,7 +43,7 @@ describe("npm start -- --reviewed", () => {
         assert.deepEqual(updates(), []);
     });
 
-    it("sees a secret that is another one, and does not show it", () => {
+    it("detects a changed secret without printing it", () => {
         folder.write("preview", previewOf("worker-3", "secret two"));
 
         const run = start("--reviewed reviewed.json");
@@ -54,7 +54,7 @@ describe("npm start -- --reviewed", () => {
         assert.deepEqual(updates(), []);
     });
 
-    it("does nothing that a review refused", () => {
+    it("refuses an update whose review had errors", () => {
         folder.write("preview", JSON.stringify({ diagnostics: [{ severity: "error", message: "no" }] }, null, 4));
         assert.equal(folder.bash("pulumi-kubeadm review --save reviewed.json", theirs).status, 1);
 
@@ -83,7 +83,7 @@ describe("npm start -- --reviewed", () => {
         },
     ];
     mistakes.forEach(({ options, expected }) => {
-        it(`tells a mistake before it does anything: ${options}`, () => {
+        it(`reports a usage error before it does anything: ${options}`, () => {
             const before = folder.calls("").length;
 
             const run = start(options);

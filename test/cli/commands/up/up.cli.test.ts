@@ -9,7 +9,7 @@ context) echo unix:///var/run/docker.sock ;;
 ps) cat "$FOLDER/containers" 2>/dev/null ;;
 esac`;
 
-/** Whatever a computer would be changed with. */
+/** Commands that could modify this computer. */
 const changing = /^(npm|apt-get|sudo|dockerd|pulumi|docker (pull|run|build|import|create))\b/;
 
 describe("npm start", () => {
@@ -29,7 +29,7 @@ describe("npm start", () => {
         folder.remove();
     });
 
-    it("knows no stack by a name with a typing error, and does nothing for it", () => {
+    it("refuses a misspelt stack name, and does nothing", () => {
         folder.write("Pulumi.prod.yaml", "config: {}\n");
 
         const run = start({ PULUMI_STACK: "prd" });
@@ -43,7 +43,7 @@ describe("npm start", () => {
         assert.deepEqual(folder.calls(""), []);
     });
 
-    it("names all problems at once, before anything is changed", () => {
+    it("reports all problems at once, before anything is changed", () => {
         folder.write("Pulumi.dev.yaml", "config:\n  controlPlaneNodes: 2\n  workerNode: 1\n");
         folder.stub("docker", docker.replace("Debian GNU/Linux 13", "Docker Desktop"));
 
@@ -74,7 +74,7 @@ describe("npm start", () => {
         assert.deepEqual(changes(), []);
     });
 
-    it("tells that its port is taken, and by whom", async () => {
+    it("reports that its port is in use, and what uses it", async () => {
         const server = createServer();
         const port = await new Promise<number>((resolve) => {
             server.listen(0, "127.0.0.1", () => {

@@ -37,7 +37,7 @@ describe("the health rule for addons", () => {
             expected: [],
         },
     ];
-    it("lets the second pod of CoreDNS wait where there is no second node for it", () => {
+    it("allows a pending second CoreDNS pod if there is no second node", () => {
         const waiting = { ...broken, name: "coredns-5d78c9869d-abcde", node: "" };
         const away = [{ isReady: false }, { isSchedulable: false }, { taints: ["dedicated"] }, { isReady: false }];
         const taints = ["node-role.kubernetes.io/control-plane"];

@@ -33,13 +33,13 @@ describe("the health rule for certificates", () => {
         });
     });
 
-    it("does not know the end of what it cannot read", () => {
+    it("reports an unreadable certificate as unknown", () => {
         assert.deepEqual(findings(certificate(undefined)), [
             `unknown, certificates, control-plane-1: the certificate in ${apiServer} cannot be read`,
         ]);
     });
 
-    it("looks at the stack's own kubeconfig", () => {
+    it("checks the stack's own kubeconfig", () => {
         assert.deepEqual(findings({ kubeconfigEnd: inDays(10) }), [
             "wrong, certificates, cluster: kubeconfig expires in 10 days, on 2026-12-01",
         ]);

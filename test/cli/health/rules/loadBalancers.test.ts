@@ -4,7 +4,7 @@ import { findings } from "../../../support/findings";
 const up = (name: string) => ({ name, state: "UP", check: "L7OK" });
 
 describe("the health rule for load balancers", () => {
-    it("reports an API server that it does not send to", () => {
+    it("reports an API server that receives no traffic", () => {
         const backends = [
             up("control-plane-1"),
             { name: "control-plane-2", state: "DOWN", check: "L4CON" },
@@ -17,7 +17,7 @@ describe("the health rule for load balancers", () => {
         ]);
     });
 
-    it("does not report one that has just missed a check, and is still sent to", () => {
+    it("does not report an API server that missed a check but still receives traffic", () => {
         const backends = [
             up("control-plane-1"),
             { name: "control-plane-2", state: "UP 1/2", check: "L7TOUT" },
@@ -27,7 +27,7 @@ describe("the health rule for load balancers", () => {
         assert.deepEqual(findings({ machines: { "load-balancer": { backends } } }), []);
     });
 
-    it("reports control planes that it does not know, and servers that are none", () => {
+    it("reports control planes without a backend, and backends that are not control planes", () => {
         const backends = [up("control-plane-1"), up("control-plane-2"), up("control-plane-4")];
 
         assert.deepEqual(findings({ machines: { "load-balancer": { backends } } }), [

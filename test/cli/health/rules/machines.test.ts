@@ -6,7 +6,7 @@ import { describedCluster, seenCluster } from "../../../support/seenCluster";
 const containerd = { name: "containerd", state: "active", running: "2.3.7", installed: "2.3.7" };
 
 describe("the health rule for machines", () => {
-    it("has nothing to say of a healthy cluster", () => {
+    it("reports nothing for a healthy cluster", () => {
         assert.deepEqual(findings({}), []);
     });
 
@@ -33,7 +33,7 @@ describe("the health rule for machines", () => {
         ]);
     });
 
-    it("reports a load balancer whose HAProxy ended, and nothing of what it leads to", () => {
+    it("reports a failed HAProxy, but not its backends", () => {
         const haproxy = { name: "haproxy", state: "failed", running: "", installed: "2.6.12" };
 
         assert.deepEqual(findings({ machines: { "load-balancer": { services: [haproxy], backends: [] } } }), [
@@ -41,13 +41,13 @@ describe("the health rule for machines", () => {
         ]);
     });
 
-    it("does not know what a machine is like that gives no report", () => {
+    it("reports a machine that returns no report as unknown", () => {
         assert.deepEqual(findings({ machines: { "worker-1": "Host key verification failed." } }), [
             "unknown, nodes, worker-1: SSH check failed: Host key verification failed.",
         ]);
     });
 
-    it("says how a lost machine comes back, but not of a bastion, which replace cannot name", () => {
+    it("advises replacing a lost machine, except for a bastion", () => {
         const described = describedCluster();
         const bastion = { name: "bastion", role: "bastion", ssh: [], keyFolder: "." } as const;
         const repairs = [...described.machines, bastion].map((machine) => {
@@ -61,7 +61,7 @@ describe("the health rule for machines", () => {
         assert.deepEqual(repairs, [...described.machines.map(({ name }) => name), undefined]);
     });
 
-    it("passes on what a machine could not learn of itself", () => {
+    it("reports checks that a machine could not run", () => {
         assert.deepEqual(findings({ machines: { "load-balancer": { problems: ["HAProxy's statistics: refused"] } } }), [
             "unknown, load balancers, load-balancer: HAProxy's statistics: refused",
         ]);

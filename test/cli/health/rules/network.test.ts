@@ -35,7 +35,7 @@ describe("the health rule for the pod network", () => {
         });
     });
 
-    it("reports a node on which nothing enforces policies, once its pod had time to", () => {
+    it("reports a node that does not enforce NetworkPolicies, after a grace period for its pod", () => {
         const machines = { "worker-1": { network: { ...works, hasPolicies: false } } };
         const pod = (seconds: number): AddonPod => ({
             namespace: "kube-system",
@@ -52,7 +52,7 @@ describe("the health rule for the pod network", () => {
         assert.deepEqual(findings({ machines }), []);
     });
 
-    it("says once that the cluster's DNS answers nobody", () => {
+    it("reports only once that no node can reach cluster DNS", () => {
         const network = { ...works, hasDns: false };
         const names = describedCluster().machines.map(({ name }) => name);
         const machines = Object.fromEntries(names.slice(1).map((name) => [name, { network }]));
@@ -60,7 +60,7 @@ describe("the health rule for the pod network", () => {
         assert.deepEqual(findings({ machines }), ["wrong, cluster, cluster: no node can reach cluster DNS"]);
     });
 
-    it("does not miss the rules of what the cluster does not have", () => {
+    it("expects no rules from a disabled CNI or kube-proxy", () => {
         const outputs = stackOutputs();
         const described = describedBy({
             ...outputs,

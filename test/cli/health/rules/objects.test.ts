@@ -87,7 +87,7 @@ describe("the health rule for objects", () => {
         });
     }
 
-    it("does not take a failed request for a deletion", () => {
+    it("does not mistake a failed request for a deletion", () => {
         assert.match(
             diagnose({ objects: { problem: "timed out" } }, inventoryWith({ objects: [proxy] })),
             /^unknown.*\[]$/,

@@ -19,7 +19,7 @@ describe("the checks before an update", () => {
         sandbox.stub("docker", docker);
     });
 
-    it("name all problems at once", async () => {
+    it("report all problems at once", async () => {
         sandbox.write("Pulumi.dev.yaml", "config:\n  controlPlaneNodes: 2\n  workerNode: 1\n");
         sandbox.stub("docker", docker.replace("Debian GNU/Linux 13", "Docker Desktop"));
         process.env["PULUMI_BACKEND_URL"] = "s3://states";
@@ -120,7 +120,7 @@ describe("the checks before an update", () => {
         });
     }
 
-    /** The notes. */
+    /** Runs the checks and returns the notes that they print. */
     function check(): Promise<string> {
         const source = { mode: "online", reason: "as requested" } as const;
         return stderrOf(() => checkBeforeUp(sandbox.stack, sandbox.summary, source, { work: [], problems: [] }));

@@ -64,8 +64,8 @@ describe("the network of local machines", () => {
     });
 });
 
-describe("the kernel's table of routes", () => {
-    it("is read without those of Docker's networks", () => {
+describe("the kernel's routing table", () => {
+    it("is read without the routes of Docker's networks", () => {
         const table = [
             "Iface Destination Gateway Flags RefCnt Use Metric Mask MTU Window IRTT",
             "eth0 00000000 0101A8C0 0003 0 0 0 00000000 0 0 0",

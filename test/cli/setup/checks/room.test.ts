@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { diskFindings, roomFindings } from "../../../../cli/setup/checks/room";
 import { configOf } from "../../../support/configOf";
 
-describe("the room for a local cluster", () => {
+describe("the CPU and memory capacity for a local cluster", () => {
     const cases = [
         { title: "is enough", cpus: 2, memoryMebibytes: 7900, expected: [] },
         {
@@ -35,11 +35,11 @@ describe("the room for a local cluster", () => {
     });
 });
 
-describe("the disk for what is missing", () => {
+describe("the required disk space", () => {
     const cache = { path: "/home/me/.cache", device: 1, freeMebibytes: 10240, neededMebibytes: 9216 };
     const docker = { path: "/var/lib/docker", freeMebibytes: 10240, neededMebibytes: 2048 };
 
-    it("is shared by folders that are on the same one", () => {
+    it("is summed for folders on the same device", () => {
         assert.deepEqual(diskFindings([cache, { ...docker, device: 1 }]), [
             {
                 isProblem: true,
@@ -48,7 +48,7 @@ describe("the disk for what is missing", () => {
         ]);
     });
 
-    it("is not shared by others", () => {
+    it("is checked separately for different devices", () => {
         assert.deepEqual(diskFindings([cache, { ...docker, device: 2 }]), []);
     });
 });

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { readStackFile } from "../../../../cli/setup/checks/stackFile";
 
-describe("the file of a stack, read without the engine", () => {
+describe("a stack file, read without the engine", () => {
     const own = (lines: readonly string[]): string =>
         ["config:", ...lines.map((line) => `  pulumi-kubeadm:${line}`)].join("\n");
 
-    it("gives the configuration, whether a key has the project in front or not", () => {
+    it("accepts keys with and without the project prefix", () => {
         const { problems, config } = readStackFile(
             "dev",
             "config:\n  workerNodes: 3\n  pulumi-kubeadm:cni: none\n  aws:region: x",
@@ -15,7 +15,7 @@ describe("the file of a stack, read without the engine", () => {
         assert.deepEqual([config?.workerNodes, config?.cni, config?.clusterName], [3, "none", "dev"]);
     });
 
-    it("names all mistakes", () => {
+    it("reports all problems", () => {
         assert.deepEqual(readStackFile("dev", own(["workerNode: 3", "controlPlaneNodes: 2"])).problems, [
             "unknown key workerNode; did you mean workerNodes?",
             "controlPlaneNodes: 2 cannot keep quorum; use 1, 3, 5 or 7",
@@ -29,7 +29,7 @@ describe("the file of a stack, read without the engine", () => {
         assert.deepEqual(config?.workerLabels, { id: "269428312345678901" });
     });
 
-    it("names a number that the engine would read as another one", () => {
+    it("reports a number that the engine would misread", () => {
         assert.deepEqual(readStackFile("dev", own(["workerLabels: { rack: 012 }"])).problems, [
             'workerLabels: rack: YAML reads 012 as 10; write "012" in quotes, or 10',
         ]);
@@ -41,7 +41,7 @@ describe("the file of a stack, read without the engine", () => {
         assert.deepEqual(readStackFile("dev", empty), readStackFile("dev", "config: {}"));
     });
 
-    it("names the line that is not YAML", () => {
+    it("reports the line of a YAML syntax error", () => {
         const [problem = "", ...others] = readStackFile("dev", 'config:\n  a: "b').problems;
 
         assert.match(problem, /^Pulumi\.dev\.yaml: .* at line 2/);
@@ -75,7 +75,7 @@ describe("the file of a stack, read without the engine", () => {
 
     const hosts = "hosts: { control-plane-1: { address: 10.0.0.1, hostKey: x } }";
 
-    it("takes what is encrypted for what it should be, and still names the rest", () => {
+    it("assumes that encrypted values are valid, and still reports other problems", () => {
         const { problems } = readStackFile(
             "dev",
             own(["platform: hosts", hosts, "hostsKey: { secure: AAA }", "cni: x"]),
@@ -100,7 +100,7 @@ describe("the file of a stack, read without the engine", () => {
         );
     });
 
-    it("does not judge a part, where the rest is in Pulumi's service", () => {
+    it("is not validated if part of the configuration is in a Pulumi environment", () => {
         assert.deepEqual(readStackFile("dev", `environment: [prod]\n${own(["controlPlaneNodes: 2"])}`), {
             problems: [],
         });

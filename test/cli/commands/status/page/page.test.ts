@@ -16,14 +16,14 @@ const stopped = {
     services: [{ name: "kubelet", state: "inactive", running: "", installed: "1.37.1" }],
 };
 
-/** Names in the picture with the health that their colour and sign say. */
+/** The name, health class and symbol of each box in the diagram. */
 function boxes(svg: string): string[] {
     return [
         ...svg.matchAll(/<g class="box (\w+)">.*?<text class="name"[^>]*>([^<]*)<.*?<text class="sign"[^>]*>(.)</gs),
     ].map(([, health = "", name = "", sign = ""]) => `${name} ${health} ${sign}`);
 }
 
-describe("the picture of a cluster", () => {
+describe("the cluster diagram", () => {
     it("has load balancers, control planes with etcd, and workers, each with its health", () => {
         const svg = picture(
             status({
@@ -49,7 +49,7 @@ describe("the picture of a cluster", () => {
         assert.deepEqual(members, ["healthy etcd · leader", "wrong etcd · down", "healthy etcd · follower"]);
     });
 
-    it("draws what a load balancer leads to", () => {
+    it("draws the health of a load balancer's backends", () => {
         const backends = [
             { name: "control-plane-1", state: "UP", check: "L7OK" },
             { name: "control-plane-2", state: "DOWN", check: "L4CON" },
@@ -61,13 +61,13 @@ describe("the picture of a cluster", () => {
         assert.deepEqual(edges, ["healthy", "wrong", "unknown"]);
     });
 
-    it("says what was found of a machine when the pointer is on it", () => {
+    it("shows a machine's findings in a tooltip", () => {
         const svg = picture(status({ machines: { "worker-1": stopped } }));
 
         assert.match(svg, /<title>worker-1\nkubelet is not running \(inactive\)<\/title>/);
     });
 
-    it("has external members of etcd in a row of their own", () => {
+    it("shows external etcd members as separate boxes", () => {
         const described = describedBy({
             ...stackOutputs(1, 0),
             facts: { clusterName: "dev", controlPlaneEndpoint: "172.30.0.5:6443", etcd: "external" },
@@ -100,12 +100,12 @@ describe("the picture of a cluster", () => {
     });
 });
 
-describe("the page of a status", () => {
-    it("needs nothing but itself", () => {
+describe("the status page", () => {
+    it("is self-contained", () => {
         assert.doesNotMatch(page(status()), /<script|<link|<img|@import|url\(|https?:/);
     });
 
-    it("says in its title and badge how the cluster is", () => {
+    it("shows the cluster's health in its title and badge", () => {
         assert.match(page(status()), /<title>dev: healthy<\/title>/);
         assert.match(
             page(status({ machines: { "worker-1": stopped } })),
@@ -113,14 +113,14 @@ describe("the page of a status", () => {
         );
     });
 
-    it("lists what was found, with what to do", () => {
+    it("lists findings with advice", () => {
         assert.match(
             page(status({ machines: { "worker-1": stopped } })),
             /<li class="wrong"><strong>worker-1<\/strong> kubelet is not running \(inactive\)<span class="quiet">npm run repair; for the cause, run journalctl -u kubelet /,
         );
     });
 
-    it("takes no text of a machine for HTML", () => {
+    it("escapes HTML in text from machines", () => {
         const html = page(status({ machines: { "worker-1": `<script>alert("1")</script>` } }));
 
         assert.doesNotMatch(html, /<script/);
@@ -129,7 +129,7 @@ describe("the page of a status", () => {
 });
 
 describe("escape", () => {
-    it("leaves nothing that HTML reads", () => {
+    it("escapes all HTML special characters", () => {
         assert.equal(escape(`<a href="x" title='y'>&`), "&lt;a href=&quot;x&quot; title=&#39;y&#39;&gt;&amp;");
     });
 });
@@ -141,7 +141,7 @@ describe("short", () => {
         ["control-plane-12", 1, "c…2"],
     ];
     table.forEach(([text, letters, expected]) => {
-        it(`of ${text} with room for ${letters} is ${expected}`, () => {
+        it(`fits ${text} into ${letters} characters as ${expected}`, () => {
             assert.equal(short(text, letters), expected);
         });
     });
