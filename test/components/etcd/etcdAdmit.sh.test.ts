@@ -66,8 +66,8 @@ describe("the admission of a member of external etcd", () => {
 
 describe("the eviction of a member of external etcd", () => {
     const allowed = [
-        { title: "all are healthy", members: ["1", "2", "3"] },
-        { title: "it alone is not healthy", members: ["1", "2", "3"], unhealthy: [2] },
+        { title: "all members are healthy", members: ["1", "2", "3"] },
+        { title: "it is the only unhealthy member", members: ["1", "2", "3"], unhealthy: [2] },
         { title: "its machine was lost while it was a learner", members: ["1", "2 learner", "3"], unhealthy: [2] },
     ];
 
@@ -97,32 +97,40 @@ describe("the eviction of a member of external etcd", () => {
 
     const refused = [
         {
-            title: "another is not healthy",
+            title: "another member is unhealthy",
             members: ["1", "2", "3"],
             unhealthy: [3],
             seen: /10\.0\.0\.33: is unhealthy/,
         },
-        { title: "there are fewer than declared", members: ["1", "2"], seen: /2 members, but 3 are configured: / },
         {
-            title: "another has not started",
+            title: "there are fewer members than configured",
+            members: ["1", "2"],
+            seen: /2 members, but 3 are configured: /,
+        },
+        {
+            title: "another member has not started",
             members: ["1", "2", "3 unstarted"],
             seen: /an etcd member has not started/,
         },
-        { title: "another is a learner", members: ["1", "2", "3 learner"], seen: /an etcd member is still a learner/ },
         {
-            title: "it is the only one",
+            title: "another member is a learner",
+            members: ["1", "2", "3 learner"],
+            seen: /an etcd member is still a learner/,
+        },
+        {
+            title: "it is the only member",
             members: ["2"],
             keys: { "pulumi-kubeadm/size": "1" },
             seen: /there is no other member/,
         },
         {
-            title: "it is the turn of another",
+            title: "another member holds the lock",
             members: ["1", "2", "3"],
             keys: { "pulumi-kubeadm/turn": "etcd-3" },
             seen: /etcd-3 holds the lock for restarts and removals/,
         },
         {
-            title: "nobody said how many there should be",
+            title: "the desired member count is not recorded",
             members: ["1", "2", "3"],
             keys: { "pulumi-kubeadm/size": "" },
             seen: /the desired number of members is not recorded in etcd/,

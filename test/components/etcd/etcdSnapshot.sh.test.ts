@@ -171,21 +171,21 @@ describe("etcd-snapshot.sh", () => {
                 seen: /^no snapshot of etcd: timeout 600 etcdctl failed: connection refused\n$/,
             },
             {
-                title: "it is cut short",
+                title: "the snapshot is truncated",
                 stub: () => {
                     node.stub("etcdctl", `${saves("data")}; head -c 20 partial >cut; mv cut partial`);
                 },
                 seen: /^no snapshot of etcd: the snapshot does not match its embedded hash\n$/,
             },
             {
-                title: "its database is not whole",
+                title: "the snapshot's database is corrupt",
                 stub: () => {
                     node.stub("etcdutl", "echo page 7 is broken; exit 1");
                 },
                 seen: /^no snapshot of etcd: etcdutl snapshot status failed: page 7 is broken\n$/,
             },
             {
-                title: "etcd would be left without room",
+                title: "too little disk space would remain for etcd",
                 stub: () => {
                     node.write("/var/lib/etcd/member/snap/db", "x".repeat(2 * 1048576));
                     node.stub("df", `${twentyMebibytes}; echo 3145728`);
@@ -193,7 +193,7 @@ describe("etcd-snapshot.sh", () => {
                 seen: /^no snapshot of etcd: 3 MiB are free in \S+, but twice the size of etcd's data is required: 4 MiB\n$/,
             },
             {
-                title: "another one goes on",
+                title: "another snapshot is still running",
                 stub: () => {
                     node.stub("flock", "exit 1");
                 },

@@ -25,31 +25,31 @@ describe("checkSnapshot", () => {
     const cases: { title: string; content: Buffer; checksum?: string; expected: string }[] = [
         { title: "is empty", content: Buffer.alloc(0), expected: notOne },
         { title: "is not a database", content: snapshot({ database: Buffer.alloc(8192) }), expected: notOne },
-        { title: "is a database without a hash behind it", content: emptyDatabase(), expected: notOne },
-        { title: "was cut", content: snapshot().subarray(0, -1), expected: notOne },
+        { title: "is a database without an appended hash", content: emptyDatabase(), expected: notOne },
+        { title: "is truncated", content: snapshot().subarray(0, -1), expected: notOne },
         {
-            title: "has no checksum beside it",
+            title: "has no checksum file",
             content: snapshot(),
             checksum: "",
             expected:
                 "restoreFrom: there is no FILE.sha256, which `npm run backup` writes beside a snapshot; copy that file too",
         },
         {
-            title: "has another checksum beside it",
+            title: "does not match its checksum file",
             content: snapshot(),
             checksum: "0".repeat(64),
             expected:
                 "restoreFrom: FILE does not match the checksum in FILE.sha256; the snapshot was modified or truncated, so use another copy",
         },
         {
-            title: "has something that is no checksum beside it",
+            title: "has a malformed checksum file",
             content: snapshot(),
             checksum: "etcd.db",
             expected:
                 "restoreFrom: FILE does not match the checksum in FILE.sha256; the snapshot was modified or truncated, so use another copy",
         },
         {
-            title: "has another hash than etcd's",
+            title: "does not match etcd's integrity hash",
             content: snapshot({ hash: Buffer.alloc(32) }),
             expected: "restoreFrom: FILE does not match the integrity hash that etcd appended; use another snapshot",
         },

@@ -81,10 +81,14 @@ describe("RemoteScript", () => {
     });
 
     const anew: { title: string; given: Partial<RemoteScriptArgs>; expected: boolean }[] = [
-        { title: "is made anew, so that it runs until it has ended well", given: {}, expected: true },
-        { title: "does nothing, where it has nothing to do then", given: { onUpdate: "nothing" }, expected: false },
-        { title: "is updated, where it has done nothing yet", given: { onCreate: "nothing" }, expected: false },
-        { title: "is updated, where making it anew would undo it first", given: { onDelete: "run" }, expected: false },
+        { title: "is replaced, so that it reruns until it succeeds", given: {}, expected: true },
+        { title: "is not replaced if it does nothing on update", given: { onUpdate: "nothing" }, expected: false },
+        { title: "is updated in place if it does nothing on create", given: { onCreate: "nothing" }, expected: false },
+        {
+            title: "is updated in place if replacing it would run its delete action",
+            given: { onDelete: "run" },
+            expected: false,
+        },
     ];
 
     for (const { title, given, expected } of anew) {

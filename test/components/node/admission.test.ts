@@ -5,14 +5,14 @@ describe("admissionOf", () => {
     const now = "2026-11-21T08:00:00Z";
     const recorded = { machine: "container-1", since: "2026-11-01T09:30:00Z" };
     const cases = [
-        { title: "is the recorded one of the same machine", recorded, expected: recorded },
+        { title: "keeps the recorded admission for the same machine", recorded, expected: recorded },
         {
-            title: "is one of now for another machine",
+            title: "starts a new admission for a different machine",
             recorded: { ...recorded, machine: "container-0" },
             expected: { machine: "container-1", since: now },
         },
         {
-            title: "is one of now where none was completed",
+            title: "starts a new admission if none is recorded",
             recorded: undefined,
             expected: { machine: "container-1", since: now },
         },

@@ -185,12 +185,12 @@ describe("admit.sh", () => {
 
     const unread = [
         {
-            title: "which machine a node is",
+            title: "a Node's machine ID",
             field: machine,
             seen: /could not read the machine ID annotation on the Node worker-1\n/,
         },
         {
-            title: "whether a node is there",
+            title: "whether a Node exists",
             field: name,
             seen: /could not check for a Node named worker-1\n/,
         },
@@ -251,7 +251,12 @@ describe("admit.sh", () => {
     });
 
     const turns: readonly { title: string; tokens: string; members: readonly string[]; goes: boolean }[] = [
-        { title: "another one has a token and is no member yet", tokens: "control-plane-3", members: [], goes: false },
+        {
+            title: "another one has a token but is not an etcd member yet",
+            tokens: "control-plane-3",
+            members: [],
+            goes: false,
+        },
         {
             title: "another one is still a learner",
             tokens: "control-plane-3",
@@ -259,13 +264,18 @@ describe("admit.sh", () => {
             goes: false,
         },
         {
-            title: "the other one is a voter, its token only not revoked yet",
+            title: "another one still has a token but is already a voting member",
             tokens: "control-plane-3",
             members: ["3333, started, control-plane-3, https://10.0.0.13:2380, https://10.0.0.13:2379, false"],
             goes: true,
         },
-        { title: "only workers are on their way", tokens: "worker-1", members: [], goes: true },
-        { title: "it has a token itself, of an earlier try", tokens: "control-plane-2", members: [], goes: true },
+        { title: "only workers are joining", tokens: "worker-1", members: [], goes: true },
+        {
+            title: "the only token is its own, from an earlier attempt",
+            tokens: "control-plane-2",
+            members: [],
+            goes: true,
+        },
     ];
 
     turns.forEach(({ title, tokens, members, goes }) => {

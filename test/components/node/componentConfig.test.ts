@@ -45,7 +45,7 @@ describe("kubeProxyConfiguration", () => {
 
 describe("mergeSettings", () => {
     const cases = [
-        { title: "keeps what is not mentioned", base: { a: 1 }, over: {}, expected: { a: 1 } },
+        { title: "keeps fields that are not overridden", base: { a: 1 }, over: {}, expected: { a: 1 } },
         {
             title: "merges objects",
             base: { a: { b: 1, c: 1 } },
@@ -53,8 +53,8 @@ describe("mergeSettings", () => {
             expected: { a: { b: 1, c: 2 } },
         },
         { title: "replaces lists", base: { a: [1, 2] }, over: { a: [3] }, expected: { a: [3] } },
-        { title: "replaces a value by an object", base: { a: 1 }, over: { a: { b: 1 } }, expected: { a: { b: 1 } } },
-        { title: "replaces an object by nothing", base: { a: { b: 1 } }, over: { a: null }, expected: { a: null } },
+        { title: "replaces a scalar with an object", base: { a: 1 }, over: { a: { b: 1 } }, expected: { a: { b: 1 } } },
+        { title: "replaces an object with null", base: { a: { b: 1 } }, over: { a: null }, expected: { a: null } },
     ];
     cases.forEach(({ title, base, over, expected }) => {
         it(title, () => {

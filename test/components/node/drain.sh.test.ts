@@ -30,12 +30,12 @@ describe("drain.sh", () => {
     });
 
     const cases = [
-        { title: "is as described", reports: "v1.37.1 containerd://2.3.7", expected: [] },
-        { title: "is to have another patch of Kubernetes", reports: "v1.37.0 containerd://2.3.7", expected: [] },
-        { title: "is to have another minor of Kubernetes", reports: olderMinor, expected: drained },
-        { title: "is to have another containerd", reports: "v1.37.1 containerd://2.3.6", expected: drained },
+        { title: "already runs the configured versions", reports: "v1.37.1 containerd://2.3.7", expected: [] },
+        { title: "needs a Kubernetes patch upgrade", reports: "v1.37.0 containerd://2.3.7", expected: [] },
+        { title: "needs a Kubernetes minor upgrade", reports: olderMinor, expected: drained },
+        { title: "needs a containerd upgrade", reports: "v1.37.1 containerd://2.3.6", expected: drained },
         {
-            title: "has a containerd whose version begins with a v",
+            title: "reports the configured containerd version with a v prefix",
             reports: "v1.37.1 containerd://v2.3.7",
             expected: [],
         },
@@ -43,7 +43,7 @@ describe("drain.sh", () => {
     ];
 
     cases.forEach(({ title, reports, expected }) => {
-        it(`${expected.length === 0 ? "leaves a node alone" : "empties a node"} if it ${title}`, () => {
+        it(`${expected.length === 0 ? "does not drain a node" : "drains a node"} if it ${title}`, () => {
             cluster(reports);
 
             const run = node.run(drain, values, "create");

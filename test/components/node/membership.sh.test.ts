@@ -160,12 +160,12 @@ describe("membership.sh", () => {
 
     const outdated = [
         {
-            title: "its kubelet is of another version",
+            title: "it reports the wrong kubelet version",
             reports: "v1.36.4 containerd://2.3.7",
             seen: /seen: {4}worker-1 is not Ready after 300 s: True \(kubelet 1\.36\.4, containerd 2\.3\.7\)\n/,
         },
         {
-            title: "its containerd is of another version",
+            title: "it reports the wrong containerd version",
             reports: "v1.37.1 containerd://v2.3.6",
             seen: /seen: {4}worker-1 is not Ready after 300 s: True \(kubelet 1\.37\.1, containerd 2\.3\.6\)\n/,
         },

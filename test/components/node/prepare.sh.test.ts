@@ -519,7 +519,7 @@ describe("prepare.sh", () => {
                 seen: /^\[endpoint\] 127\.0\.0\.1:1 did not answer within 5 s; look at firewalls/,
             },
             {
-                title: "has a name that is unknown",
+                title: "does not resolve",
                 says: "echo 'lb: Name or service not known'; exit 1",
                 seen: /does not resolve here; look at DNS$/,
             },

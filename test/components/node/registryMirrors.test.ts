@@ -9,7 +9,7 @@ describe("hostsToml", () => {
             expected: ['[host."https://mirror.example.com"]', 'capabilities = ["pull", "resolve"]'],
         },
         {
-            title: "a mirror whose API has another root",
+            title: "a mirror with a custom API path",
             urls: ["https://harbor.example.com/v2/proxy"],
             expected: [
                 '[host."https://harbor.example.com/v2/proxy"]',
@@ -18,7 +18,7 @@ describe("hostsToml", () => {
             ],
         },
         {
-            title: "two, in their order",
+            title: "two mirrors, in order",
             urls: ["https://b.example.com", "http://a.example.com:5000"],
             expected: [
                 '[host."https://b.example.com"]',

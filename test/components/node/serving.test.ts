@@ -65,14 +65,14 @@ describe("areKubeletsVerifiable", () => {
 
     [
         { title: "with the program's certificates", config: {}, expected: true },
-        { title: "with the user's", config: { kubelet: own }, expected: false },
+        { title: "with user-supplied certificates", config: { kubelet: own }, expected: false },
         {
-            title: "with the user's in one pool",
+            title: "with user-supplied certificates in one pool",
             config: { workerPools: { gpu: { count: 1, kubelet: own } } },
             expected: false,
         },
         {
-            title: "with instances that join by themselves",
+            title: "with an autoscaling pool",
             config: { ...aws, workerPools: { batch: { autoscaling: { min: 1, max: 3 } } } },
             expected: false,
         },

@@ -15,9 +15,9 @@ describe("set-encryption.sh", () => {
     });
 
     for (const [title, runs, expected] of [
-        ["lets an API server read with a first key", [[1, 0]], [plain, key(1)]],
+        ["adds the first key for decryption only", [[1, 0]], [plain, key(1)]],
         [
-            "then write with it",
+            "encrypts with the first key once it is promoted",
             [
                 [1, 0],
                 [1, 1],
@@ -25,7 +25,7 @@ describe("set-encryption.sh", () => {
             [key(1), plain],
         ],
         [
-            "keeps the key that writes when another one comes",
+            "keeps encrypting with the current key when a new key is added",
             [
                 [1, 1],
                 [2, 0],

@@ -78,39 +78,39 @@ describe("userDataOf", () => {
 
     const changes: { title: string; settings: Record<string, unknown>; isOther: boolean }[] = [
         {
-            title: "another configuration of the kubelet, which a node reads when it joins",
+            title: "different kubelet settings, which a node reads when it joins",
             settings: { kubelet: { maxPods: 50 } },
             isOther: true,
         },
         {
-            title: "a patch of the kubelet",
+            title: "a kubelet patch",
             settings: { patches: { "kubeletconfiguration+merge.yaml": "maxPods: 50" } },
             isOther: true,
         },
-        { title: "settings of containerd", settings: { containerd: "oom_score = 1" }, isOther: true },
+        { title: "containerd settings", settings: { containerd: "oom_score = 1" }, isOther: true },
         {
-            title: "mirrors of registries",
+            title: "registry mirrors",
             settings: { registryMirrors: { "docker.io": ["https://mirror.example.com"] } },
             isOther: true,
         },
         { title: "kernel parameters", settings: { sysctls: { "vm.max_map_count": 262144 } }, isOther: true },
         { title: "a sysctl glob", settings: { sysctls: { "net.ipv4.conf.lxc*.rp_filter": 0 } }, isOther: true },
-        { title: "another mode of kube-proxy", settings: { kubeProxyMode: "iptables" }, isOther: true },
+        { title: "a different kube-proxy mode", settings: { kubeProxyMode: "iptables" }, isOther: true },
         {
-            title: "another configuration of kube-proxy",
+            title: "different kube-proxy settings",
             settings: { kubeProxy: { conntrack: { min: 1 } } },
             isOther: false,
         },
-        { title: "flags of the API server", settings: { apiServerExtraArgs: { profiling: "false" } }, isOther: false },
+        { title: "API server flags", settings: { apiServerExtraArgs: { profiling: "false" } }, isOther: false },
         {
-            title: "patches of the control plane",
+            title: "control plane patches",
             settings: { patches: { "kube-apiserver+merge.yaml": "spec: {priority: 1}" } },
             isOther: false,
         },
     ];
 
     for (const { title, settings, isOther } of changes) {
-        it(`is ${isOther ? "another one" : "the same"} with ${title}`, async () => {
+        it(`is ${isOther ? "different" : "the same"} with ${title}`, async () => {
             assert.equal((await userData()).equals(await userData({ ...cluster, settings })), !isOther);
         });
     }

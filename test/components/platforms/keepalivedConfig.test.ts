@@ -12,39 +12,43 @@ const args = {
 describe("keepalivedConfig", () => {
     const cases: { title: string; given: Partial<KeepalivedConfigArgs>; expected: string[] }[] = [
         {
-            title: "speaks to its peers, and to nobody else",
+            title: "advertises only to its peers, by unicast",
             given: {},
             expected: ["unicast_src_ip 10.0.0.11", "unicast_peer {", "10.0.0.12", "10.0.0.13", "}"],
         },
         {
-            title: "speaks to nobody where it is alone, without turning to multicast",
+            title: "does not fall back to multicast when there are no peers",
             given: { peers: [] },
             expected: ["unicast_src_ip 10.0.0.11", "unicast_peer {", "10.0.0.10", "}"],
         },
-        { title: "has the address", given: {}, expected: ["virtual_ipaddress {", "10.0.0.10", "}"] },
+        { title: "sets the virtual IP", given: {}, expected: ["virtual_ipaddress {", "10.0.0.10", "}"] },
         {
             title: "also tracks HAProxy itself with ingress",
             given: { hasIngress: true },
             expected: ["track_script {", "serves", "runs", "}"],
         },
         {
-            title: "shows the others that it belongs to them",
+            title: "authenticates to its peers",
             given: {},
             expected: ["authentication {", "auth_type PASS", "auth_pass a1B2c3D4", "}"],
         },
         {
-            title: "misses another one after two seconds and a fraction",
+            title: "treats a peer as down after two missed advertisements",
             given: {},
             expected: ["priority 100", "advert_int 1", "down_timer_adverts 2"],
         },
-        { title: "has the number of the address", given: {}, expected: ["virtual_router_id 10"] },
         {
-            title: "has a number that there is where the address ends with 0",
+            title: "uses the last octet of the virtual IP as the router ID",
+            given: {},
+            expected: ["virtual_router_id 10"],
+        },
+        {
+            title: "uses router ID 255 when the last octet is 0",
             given: { virtualAddress: "10.0.1.0" },
             expected: ["virtual_router_id 255"],
         },
         {
-            title: "asks as nobody whether the machine serves, which counts more than any order",
+            title: "runs the health check every second, with weight 100",
             given: { health: "http://127.0.0.1:8404/health" },
             expected: [
                 'script "/usr/bin/curl --noproxy * --silent --fail --insecure --max-time 1 --output /dev/null http://127.0.0.1:8404/health"',
@@ -55,7 +59,7 @@ describe("keepalivedConfig", () => {
                 "weight 100",
             ],
         },
-        { title: "runs nothing as root", given: {}, expected: ["script_user nobody", "enable_script_security"] },
+        { title: "runs no scripts as root", given: {}, expected: ["script_user nobody", "enable_script_security"] },
     ];
     for (const { title, given, expected } of cases) {
         it(title, () => {

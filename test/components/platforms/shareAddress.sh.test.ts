@@ -108,14 +108,14 @@ describe("share-address.sh", () => {
 
     const refused: { title: string; change: () => void; seen: RegExp }[] = [
         {
-            title: "a keepalived that runs",
+            title: "a keepalived that is already running",
             change: () => {
                 node.stub("systemctl");
             },
             seen: /seen: {4}keepalived is already configured for something else\n/,
         },
         {
-            title: "a configuration that Debian's package has not brought",
+            title: "an existing keepalived configuration that is not from Debian's package",
             change: () => {
                 node.stub("dpkg");
                 node.write(file, "of somebody");
@@ -123,21 +123,21 @@ describe("share-address.sh", () => {
             seen: /seen: {4}keepalived is already configured for something else\n/,
         },
         {
-            title: "an address that the machine has by itself",
+            title: "a virtual IP that is the machine's own address",
             change: () => {
                 node.stub("ip", "echo '2: eth0    inet 10.0.0.10/24'");
             },
             seen: /seen: {4}10\.0\.0\.10 is an address of this machine\n/,
         },
         {
-            title: "an address of another network",
+            title: "a virtual IP outside the machine's network",
             change: () => {
                 node.stub("ip", { "address show to 10.0.0.11": "echo '2: eth0    inet 10.0.0.11/32'" });
             },
             seen: /seen: {4}10\.0\.0\.10 is not in the network of eth0, which has 10\.0\.0\.11\n/,
         },
         {
-            title: "a machine whose address in hosts is another one's, which translates it",
+            title: "a machine behind NAT",
             change: () => {
                 node.stub("ip");
             },

@@ -41,9 +41,9 @@ describe("etcd-upload.sh", () => {
     const long = { ...login, secretAccessKey: "x".repeat(80) };
     const role = { accessKeyId: credentials.id, secretAccessKey: credentials.key, sessionToken: credentials.session };
     for (const [title, given, expected] of [
-        ["a login", login, login],
-        ["a secret that is longer than a block of SHA-256", long, long],
-        ["the role of its instance", undefined, role],
+        ["static credentials", login, login],
+        ["a secret key longer than a SHA-256 block", long, long],
+        ["the instance role", undefined, role],
     ] as const) {
         it(`signs as AWS's SDK does, with ${title}`, async () => {
             upload({ login: given });
@@ -98,9 +98,9 @@ describe("etcd-upload.sh", () => {
     });
 
     for (const [title, answer] of [
-        ["has it from a run that died", "echo 412"],
+        ["already has the snapshot from an interrupted run", "echo 412"],
         ["fails once", '[[ -e $LOG/failed ]] && echo 200 || { touch "$LOG/failed"; echo 500; }'],
-        ["knows no conditional writes", "[[ $line == *If-None-Match* ]] && echo 501 || echo 200"],
+        ["does not support conditional writes", "[[ $line == *If-None-Match* ]] && echo 501 || echo 200"],
     ] as const) {
         it(`succeeds with a server that ${title}`, () => {
             s3Answers(answer);

@@ -52,13 +52,21 @@ describe("a snapshot that is fetched from S3", () => {
     const changed = /^the snapshot was modified, or encrypted with another key; /;
     const refused: [string, Partial<FetchSnapshotArgs>, RegExp][] = [
         ["was changed", { url: urlOf(11) }, changed],
-        ["was cut", { url: urlOf(12) }, changed],
+        ["is truncated", { url: urlOf(12) }, changed],
         ["is empty", { url: urlOf(13) }, changed],
-        ["has another key", { key: "1".repeat(64) }, changed],
-        ["has none of the older keys", { key: "1".repeat(64), olderKeys: ["2".repeat(64)] }, changed],
-        ["has no key", { key: undefined }, /^this stack has no key to decrypt the snapshot; set etcdSnapshotsKey /],
+        ["was encrypted with a different key", { key: "1".repeat(64) }, changed],
         [
-            "is not there",
+            "matches neither the current key nor an older one",
+            { key: "1".repeat(64), olderKeys: ["2".repeat(64)] },
+            changed,
+        ],
+        [
+            "cannot be decrypted because the stack has no key",
+            { key: undefined },
+            /^this stack has no key to decrypt the snapshot; set etcdSnapshotsKey /,
+        ],
+        [
+            "does not exist",
             { url: urlOf(15) },
             /: No such key; to see the available snapshots, run `npm run backup -- --list`/,
         ],

@@ -6,7 +6,7 @@ import { key, toS3 } from "../../../support/s3";
 
 describe("uploads of snapshots", () => {
     for (const [title, given, expected] of [
-        ["no machine without a bucket", {}, []],
+        ["no machine if no bucket is configured", {}, []],
         ["control planes", toS3, ["control-plane-1-upload"]],
         ["the machines of external etcd", { ...toS3, etcd: "external", etcdNodes: 1 }, ["etcd-1-upload"]],
     ] as const) {

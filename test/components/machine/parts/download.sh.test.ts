@@ -103,7 +103,7 @@ describe("a download", () => {
     });
 
     for (const stays of [true, false]) {
-        it(`is ${stays ? "linked to" : "copied from"} a local mirror folder that ${stays ? "stays" : "may go"}`, () => {
+        it(`is ${stays ? "linked to" : "copied from"} a local mirror folder that ${stays ? "is permanent" : "may be removed"}`, () => {
             node.write(`/opt/mirror/${path}`, program);
             const mirror = `file://${node.path("/opt/mirror")}`;
             publish({ [`${mirror}/SHA256SUMS`]: `${pinned}  ${path}\n` });

@@ -131,7 +131,7 @@ describe("a control plane's certificates, in the settle step,", () => {
     });
 
     const own = [
-        { title: "ends soon", text: certificate(soon) },
+        { title: "expires soon", text: certificate(soon) },
         { title: "cannot be read", text: "no certificate" },
     ];
 

@@ -64,10 +64,10 @@ describe("settings of containerd on a machine", () => {
 
     [
         {
-            title: "that it does not know",
+            title: "that containerd does not know",
             body: "echo 'level=warning msg=\"Ignoring unknown key in TOML\" key=oom' >&2",
         },
-        { title: "of another kind", body: "echo 'containerd: cannot decode' >&2; exit 1" },
+        { title: "of the wrong type", body: "echo 'containerd: cannot decode' >&2; exit 1" },
     ].forEach(({ title, body }) => {
         it(`are rejected for a setting ${title}, and the previous ones are kept`, () => {
             install("oom_score = 1");

@@ -20,25 +20,25 @@ interface Quorum {
 describe("the eviction of a control plane", () => {
     const allowed: readonly Quorum[] = [
         { title: "all 3 members are healthy", members: [1, 2, 3], declared: 3 },
-        { title: "it is the one that is not healthy", members: [1, 2, 3], declared: 3, unhealthy: [2] },
+        { title: "it is the only unhealthy member", members: [1, 2, 3], declared: 3, unhealthy: [2] },
         {
-            title: "another one of 5 is not healthy either",
+            title: "it and one other of 5 members are unhealthy",
             members: [1, 2, 3, 4, 5],
             declared: 5,
             unhealthy: [2, 5],
             apiServers: [1, 3, 4],
         },
         {
-            title: "it is not healthy, and another one that was not has left",
+            title: "it is unhealthy, and another unhealthy member was already removed",
             members: [1, 2, 3, 4],
             declared: 5,
             unhealthy: [2],
             apiServers: [1, 3, 4],
         },
-        { title: "5 members become 3", members: [1, 2, 3, 4, 5], declared: 3 },
-        { title: "6 members are 3 old and 3 new ones", members: [1, 2, 3, 4, 5, 6], declared: 3 },
-        { title: "3 members become 1", members: [1, 2, 3], declared: 1 },
-        { title: "it is no member", members: [1, 3], declared: 3 },
+        { title: "scaling from 5 members to 3", members: [1, 2, 3, 4, 5], declared: 3 },
+        { title: "there are 3 old and 3 new members", members: [1, 2, 3, 4, 5, 6], declared: 3 },
+        { title: "scaling from 3 members to 1", members: [1, 2, 3], declared: 1 },
+        { title: "it is not an etcd member", members: [1, 3], declared: 3 },
         { title: "its own API server is not Ready", members: [1, 2, 3], declared: 3, apiServers: [1] },
     ];
 
@@ -80,7 +80,7 @@ describe("the eviction of a control plane", () => {
             seen: /seen: {4}control-plane-2 cannot be removed safely: 2 members, but 3 are configured: control-plane-1 control-plane-2\n/,
         },
         {
-            title: "the API server of another one is not Ready",
+            title: "another control plane's API server is not Ready",
             members: [1, 2, 3],
             declared: 3,
             apiServers: [2, 3],
@@ -342,32 +342,42 @@ describe("the eviction of a worker", () => {
     });
 
     const pools: readonly { title: string; declared: string; others: readonly string[]; goes: boolean }[] = [
-        { title: "enough others are there", declared: "3 1", others: ["worker-2 True", "worker-3 True"], goes: true },
-        { title: "the pool shrinks", declared: "2 1", others: ["worker-2 True", "worker-3 True"], goes: true },
-        { title: "it is the only one", declared: "1 1", others: [], goes: true },
-        { title: "the pool is not declared any more", declared: "", others: [], goes: true },
-        { title: "more may be missing", declared: "3 2", others: ["worker-2 True", "worker-3 Unknown"], goes: true },
         {
-            title: "another one is not Ready",
+            title: "enough other workers are Ready",
+            declared: "3 1",
+            others: ["worker-2 True", "worker-3 True"],
+            goes: true,
+        },
+        { title: "the pool shrinks", declared: "2 1", others: ["worker-2 True", "worker-3 True"], goes: true },
+        { title: "it is the only worker", declared: "1 1", others: [], goes: true },
+        { title: "the pool is not declared any more", declared: "", others: [], goes: true },
+        {
+            title: "the pool allows a second unavailable worker",
+            declared: "3 2",
+            others: ["worker-2 True", "worker-3 Unknown"],
+            goes: true,
+        },
+        {
+            title: "another worker is not Ready",
             declared: "3 1",
             others: ["worker-2 True", "worker-3 False"],
             goes: false,
         },
         {
-            title: "another one is leaving",
+            title: "another worker is being removed",
             declared: "3 1",
             others: ["worker-2 True", "worker-3 True true"],
             goes: false,
         },
-        { title: "another one is still joining", declared: "3 1", others: ["worker-2 True"], goes: false },
+        { title: "another worker is still joining", declared: "3 1", others: ["worker-2 True"], goes: false },
         {
-            title: "the one that comes in its place is there",
+            title: "its replacement is Ready",
             declared: "2 1",
             others: ["worker-1-i0a1b2 True"],
             goes: true,
         },
         {
-            title: "only nodes of other pools are there",
+            title: "all other nodes belong to other pools",
             declared: "2 1",
             others: [
                 "gpu-1 True",

@@ -12,10 +12,10 @@ describe("ipv6.sh", () => {
     for (const [title, given, expected] of [
         ["accepts a machine with both addresses", {}, undefined],
         ["refuses disabled IPv6", { all: "1" }, /all.disable_ipv6=0/],
-        ["refuses it for new interfaces", { inherited: "1" }, /default.disable_ipv6=0/],
+        ["refuses IPv6 that is disabled for new interfaces", { inherited: "1" }, /default.disable_ipv6=0/],
         ["refuses a missing address", { address: "" }, /no interface has fd00::11/],
         ["refuses a second interface with flannel", { address: "3: eth1 inet6" }, /both on one interface/],
-        ["accepts it with Cilium", { address: "3: eth1 inet6", cni: "cilium" }, undefined],
+        ["accepts a second interface with Cilium", { address: "3: eth1 inet6", cni: "cilium" }, undefined],
         ["refuses to lose an advertised route", { acceptRa: "1" }, /eth0.accept_ra=2/],
         ["accepts a route that a daemon manages", { acceptRa: "0" }, undefined],
     ] as const) {

@@ -23,17 +23,17 @@ const failures: readonly { readonly title: string; readonly log: string; readonl
         cause: "the endpoint shows a certificate of another CA",
     },
     {
-        title: "something else answers with TLS",
+        title: "an unrelated TLS server answers",
         log: 'error: could not bootstrap the admin user: Get "https://10.0.0.5:6443/api": tls: failed to verify certificate: x509: certificate signed by unknown authority',
         cause: "the endpoint shows a certificate of another CA",
     },
     {
-        title: "the token is gone",
+        title: "the token has expired",
         log: 'error: error execution phase preflight: couldn\'t validate the identity of the API Server: token id "abcdef" is invalid for this cluster or it has expired. Use "kubeadm token create" on the control-plane node to create a new valid token',
         cause: "the bootstrap token is no longer valid",
     },
     {
-        title: "the token never was",
+        title: "the token never existed",
         log: "error: error execution phase preflight: couldn't validate the identity of the API Server: could not find a JWS signature in the cluster-info ConfigMap for token ID",
         cause: "the bootstrap token is no longer valid",
     },
@@ -43,7 +43,7 @@ const failures: readonly { readonly title: string; readonly log: string; readonl
         cause: "this machine's clock is wrong",
     },
     {
-        title: "a port is taken",
+        title: "a port is in use",
         log: "[preflight] Some fatal errors occurred:\n\t[ERROR Port-10250]: Port 10250 is in use",
         cause: "a port of Kubernetes is taken",
     },
@@ -58,27 +58,27 @@ const failures: readonly { readonly title: string; readonly log: string; readonl
         cause: "an image could not be pulled",
     },
     {
-        title: "the registry has a certificate of another CA",
+        title: "the registry's certificate is signed by an unknown CA",
         log: 'error: failed to pull image "registry.k8s.io/etcd:3.7.0-0": failed to do request: Head "https://mirror.example/v2/etcd/manifests/3.7.0-0": tls: failed to verify certificate: x509: certificate signed by unknown authority',
         cause: "an image could not be pulled",
     },
     {
-        title: "the kubelet does not take cgroup v1",
+        title: "the kubelet rejects cgroup v1",
         log: "kubelet is configured to not run on a host using cgroup v1. cgroup v1 support is unsupported and will be removed in a future release",
         cause: "the cgroups of the machine do not fit",
     },
     {
-        title: "swap came back",
+        title: "swap is enabled again",
         log: "running with swap on is not supported, please disable swap or set --fail-swap-on flag to false",
         cause: "swap is on",
     },
     {
-        title: "versions are too far apart",
+        title: "the version skew is unsupported",
         log: "\t[ERROR KubeletVersion]: the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster.",
         cause: "kubeadm and the cluster differ in version",
     },
     {
-        title: "etcd takes no member",
+        title: "etcd refuses the new member",
         log: "error: error execution phase etcd-join: error creating local etcd static pod manifest file: etcdserver: unhealthy cluster",
         cause: "etcd refused the member",
     },
@@ -88,7 +88,7 @@ const failures: readonly { readonly title: string; readonly log: string; readonl
         cause: "the endpoint refused the connection",
     },
     {
-        title: "nothing comes back from the endpoint",
+        title: "the connection to the endpoint times out",
         log: 'error: couldn\'t validate the identity of the API Server: Get "https://10.0.0.5:6443/api": dial tcp 10.0.0.5:6443: i/o timeout',
         cause: "an answer did not come in time",
     },

@@ -119,15 +119,25 @@ describe("admit.sh for a machine that is created before its predecessor is delet
 describe("deleting an admission, with create-before-delete replacement,", () => {
     const own = "worker-1-i2";
     const cases: { title: string; nodes: readonly string[]; places: string; evicts: boolean }[] = [
-        { title: "another machine came in its place", nodes: [own, "worker-1-i3"], places: "worker-1", evicts: true },
-        { title: "its place is not wanted any more", nodes: [own], places: "worker-11 worker-2", evicts: true },
-        { title: "it never became a node", nodes: ["worker-2-i3"], places: "worker-1", evicts: true },
-        { title: "nobody came after it", nodes: [own, "worker-11-i3"], places: "worker-2 worker-1", evicts: false },
-        { title: "the one before it is still there", nodes: ["worker-1-i1", own], places: "worker-1", evicts: false },
+        { title: "its replacement has joined", nodes: [own, "worker-1-i3"], places: "worker-1", evicts: true },
+        {
+            title: "its slot in the pool is no longer configured",
+            nodes: [own],
+            places: "worker-11 worker-2",
+            evicts: true,
+        },
+        { title: "the machine never joined", nodes: ["worker-2-i3"], places: "worker-1", evicts: true },
+        {
+            title: "no replacement has joined",
+            nodes: [own, "worker-11-i3"],
+            places: "worker-2 worker-1",
+            evicts: false,
+        },
+        { title: "its predecessor still exists", nodes: ["worker-1-i1", own], places: "worker-1", evicts: false },
     ];
 
     for (const { title, nodes, places, evicts } of cases) {
-        it(`${evicts ? "evicts" : "leaves"} the node when ${title}`, () => {
+        it(`${evicts ? "evicts" : "keeps"} the node when ${title}`, () => {
             const node = fakeNode();
             node.stub("kubectl", {
                 "annotations.pulumi-kubeadm/machine": "echo i-2",

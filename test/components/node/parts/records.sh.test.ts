@@ -174,7 +174,7 @@ describe("the configuration stored in the cluster", () => {
             seen: /waited 300 s .*\n[^]*seen: {4}the API server at 10\.0\.0\.12 does not report its version: refused\n/,
         },
         {
-            title: "the cluster does not say which others there are",
+            title: "the control planes cannot be listed",
             part: "get nodes",
             seen: /seen: {4}could not list the control planes\n/,
         },

@@ -33,17 +33,17 @@ describe("a control plane's static pods, in the settle step,", () => {
 
     const changes = [
         {
-            title: "the API server alone for its flag",
+            title: "only the API server when its flags change",
             changed: ["kube-apiserver"],
             expected: ["stopping kube-apiserver", "starting kube-apiserver"],
         },
         {
-            title: "the scheduler alone for its flag",
+            title: "only the scheduler when its flags change",
             changed: ["kube-scheduler"],
             expected: ["stopping kube-scheduler", "starting kube-scheduler"],
         },
         {
-            title: "etcd while the API server that needs it is away",
+            title: "etcd while the API server is stopped",
             changed: ["etcd"],
             expected: [
                 "taking a snapshot of etcd",
@@ -54,7 +54,7 @@ describe("a control plane's static pods, in the settle step,", () => {
             ],
         },
         {
-            title: "all of them for another version, those that need another one after it",
+            title: "in dependency order when all of them change",
             changed: ["kube-scheduler", "kube-controller-manager", "kube-apiserver", "etcd"],
             expected: [
                 "taking a snapshot of etcd",
@@ -117,17 +117,17 @@ describe("a control plane's static pods, in the settle step,", () => {
 
     const snapshots: { title: string; changed: Component; version?: string; expected: string[] }[] = [
         {
-            title: "named for a setting of etcd",
+            title: "named before-etcd-settings when etcd's settings change",
             changed: "etcd",
             expected: ["etcd-snapshot before-etcd-settings"],
         },
         {
-            title: "named for another version",
+            title: "named after the new version in an upgrade",
             changed: "kube-apiserver",
             version: "1.36.4",
             expected: ["etcd-snapshot before-v1.37.1"],
         },
-        { title: "not taken for a flag of the API server", changed: "kube-apiserver", expected: [] },
+        { title: "skipped when only an API server flag changes", changed: "kube-apiserver", expected: [] },
     ];
     snapshots.forEach(({ title, changed, version, expected }) => {
         it(`restart, with a prior etcd snapshot ${title}`, () => {
@@ -282,12 +282,12 @@ describe("a control plane's static pods, in the settle step,", () => {
 
     const quorums = [
         {
-            title: "another control plane is away, which has no Node",
+            title: "another control plane is missing and has no Node",
             members: etcdMembers(11, 12),
             seen: /seen: {4}etcd would lose its quorum: 2 voting members, but 3 are configured: control-plane-11 control-plane-12\n/,
         },
         {
-            title: "another member only learns",
+            title: "another member is still a learner",
             members: etcdMembers(11, 12) + etcdMembers(13).replace("false", "true"),
             seen: /seen: {4}etcd would lose its quorum: 2 voting members, but 3 are configured: control-plane-11 control-plane-12\n/,
         },
@@ -334,7 +334,7 @@ describe("a control plane's static pods, in the settle step,", () => {
 
     const sizes = [
         { title: "is the only one", members: etcdMembers(11), declared: "1" },
-        { title: "is one of three that become one", members: etcdMembers(11, 12, 13), declared: "1" },
+        { title: "is part of a scale-down from three to one", members: etcdMembers(11, 12, 13), declared: "1" },
     ];
 
     sizes.forEach(({ title, members, declared }) => {

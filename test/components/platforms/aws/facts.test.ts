@@ -32,7 +32,7 @@ describe("the subnets of an existing VPC", () => {
             expected: [],
         },
         {
-            title: "cannot become others",
+            title: "cannot be changed",
             from: inVpc({ publicSubnets }),
             to: inVpc({ privateSubnets: ["subnet-1a", "subnet-3b"], publicSubnets: otherSubnets }),
             expected: [
@@ -43,25 +43,25 @@ describe("the subnets of an existing VPC", () => {
             ],
         },
         {
-            title: "can get public ones when a public endpoint needs them",
+            title: "can gain public subnets when a public endpoint needs them",
             from: { ...inVpc({}), ...existingBastion },
             to: { ...inVpc({ publicSubnets }), ...existingBastion, awsPublicEndpoint: true },
             expected: [],
         },
         {
-            title: "can lose the public ones when nothing needs them",
+            title: "can lose public subnets that are no longer needed",
             from: { ...inVpc({ publicSubnets }), ...existingBastion, awsPublicEndpoint: true },
             to: { ...inVpc({}), ...existingBastion },
             expected: [],
         },
         {
-            title: "can have other public ones when nothing needed them",
+            title: "can change if they are public and were unused",
             from: { ...inVpc({ publicSubnets }), ...existingBastion },
             to: { ...inVpc({ publicSubnets: otherSubnets }), ...existingBastion, awsPublicEndpoint: true },
             expected: [],
         },
         {
-            title: "are those of another VPC, which is the one reason",
+            title: "are not reported separately when the VPC itself changes",
             from: {},
             to: inVpc({ publicSubnets }),
             expected: [

@@ -24,25 +24,25 @@ const existingVpc = {
 
 describe("the permissions that a cluster needs", () => {
     const cases: { title: string; given: Record<string, unknown>; expected: string[] }[] = [
-        { title: "with a VPC of its own", given: {}, expected: [...always, ...last, ...ownVpc, "ec2/eip"] },
-        { title: "in a VPC that is there", given: existingVpc, expected: [...always, ...last, "ec2/eip"] },
+        { title: "with a new VPC", given: {}, expected: [...always, ...last, ...ownVpc, "ec2/eip"] },
+        { title: "in an existing VPC", given: existingVpc, expected: [...always, ...last, "ec2/eip"] },
         {
-            title: "behind a bastion that is there",
+            title: "behind an existing bastion",
             given: { ...existingVpc, ...existingBastion },
             expected: [...always, ...last],
         },
         {
-            title: "with etcd on machines of its own",
+            title: "with external etcd",
             given: { ...existingVpc, etcd: "external" },
             expected: [...always, ...last, "ec2/eip", "ec2/networkInterface"],
         },
         {
-            title: "with an addon that asks AWS",
+            title: "with an addon that calls the AWS API",
             given: { ...existingVpc, awsAddons: ["ebs-csi"] },
             expected: [...always, ...last, "ec2/eip", "iam/rolePolicy"],
         },
         {
-            title: "with a pool that joins by itself",
+            title: "with an autoscaling pool",
             given: { ...existingVpc, workerPools: { batch: { autoscaling: { min: 0, max: 3 } } } },
             expected: [
                 ...always,

@@ -190,17 +190,21 @@ describe("AwsPools", () => {
         "to switch to the latest image, run npm start -- --replace '**::gpu-birth' (this replaces the pool's instances and deletes all data on their disks)";
     [
         {
-            title: "warn of an image that is withdrawn",
+            title: "warns about a withdrawn image",
             answer: refusal("Your query returned no results. Please change your search criteria and try again."),
             expected: [`pool gpu: its image ami-0 is withdrawn, so AWS cannot launch instances; ${repair}`],
         },
         {
-            title: "warn of an image that is deprecated",
+            title: "warns about a deprecated image",
             answer: () => ({ deprecationTime: "2020-01-01T00:00:00.000Z" }),
             expected: [`pool gpu: its image ami-0 is deprecated, and may be withdrawn; ${repair}`],
         },
-        { title: "say nothing of an image that is only older", answer: () => ({ deprecationTime: "" }), expected: [] },
-        { title: "go on where AWS does not answer for an image", answer: refusal("Throttling"), expected: [] },
+        {
+            title: "does not warn about an older image that is not deprecated",
+            answer: () => ({ deprecationTime: "" }),
+            expected: [],
+        },
+        { title: "continues if the image lookup fails", answer: refusal("Throttling"), expected: [] },
     ].forEach(({ title, answer, expected }) => {
         it(title, async () => {
             assert.deepEqual(await warningsOfOlderImage(answer), expected);

@@ -44,8 +44,8 @@ const existing = {
 
 describe("the AWS preflight check reports", () => {
     const cases: { title: string; given?: Record<string, unknown>; seen: Partial<AwsInfo>; expected: string[] }[] = [
-        { title: "nothing, when it has all", seen: {}, expected: [] },
-        { title: "nothing, of a VPC that fits", given: existing, seen: { vpc: vpcSeen }, expected: [] },
+        { title: "nothing when all requirements are met", seen: {}, expected: [] },
+        { title: "nothing for a suitable existing VPC", given: existing, seen: { vpc: vpcSeen }, expected: [] },
         {
             title: "a zone of another region",
             given: { awsZones: ["eu-west-1a", "eu-central-1b"] },
@@ -58,14 +58,14 @@ describe("the AWS preflight check reports", () => {
             ],
         },
         {
-            title: "a type that a zone lacks, where a machine is in that zone",
+            title: "an instance type that is not offered in a machine's zone",
             seen: { types: { ...seen.types, "t4g.medium": { ...type, zones: zones.slice(0, 2) } } },
             expected: [
                 "awsMachines: control-plane: t4g.medium is not offered in eu-central-1c; choose another type or other zones",
             ],
         },
         {
-            title: "a type on Xen for machines with etcd",
+            title: "a Xen instance type for machines that run etcd",
             seen: { types: { ...seen.types, "t4g.medium": { ...type, hypervisor: "xen" } } },
             expected: [
                 "awsMachines: control-plane: t4g.medium runs on Xen, where the etcd volume cannot be identified by name; " +
@@ -73,13 +73,13 @@ describe("the AWS preflight check reports", () => {
             ],
         },
         {
-            title: "a type that there is not",
+            title: "an instance type that is not offered in the region",
             given: { awsMachines: { worker: { type: "m99g.large" } } },
             seen: {},
             expected: ["awsMachines: worker: m99g.large is not offered in eu-central-1; choose another type"],
         },
         {
-            title: "a type of another architecture",
+            title: "an instance type with the wrong architecture",
             given: { awsMachines: { worker: { type: "m7i.large" } } },
             seen: { types: { ...seen.types, "m7i.large": { ...type, architectures: ["x86_64"] } } },
             expected: [
@@ -87,7 +87,7 @@ describe("the AWS preflight check reports", () => {
             ],
         },
         {
-            title: "a type of instances that join by themselves, where any zone lacks it, or with another architecture",
+            title: "an autoscaling pool's instance type that is missing in any zone or has the wrong architecture",
             given: {
                 workerPools: { batch: { autoscaling }, gpu: { autoscaling }, none: { autoscaling } },
                 awsMachines: { batch: { type: "m8g.large" }, gpu: { type: "g6.xlarge" }, none: { type: "m99g.large" } },
@@ -106,7 +106,7 @@ describe("the AWS preflight check reports", () => {
             ],
         },
         {
-            title: "nothing, of vCPUs of instances that join by themselves, since nobody knows how many there will be",
+            title: "no vCPU quota error for autoscaling pools, whose size is unknown",
             given: { workerPools: { batch: { autoscaling } } },
             seen: { vcpuQuota: 12 },
             expected: [],
@@ -120,7 +120,7 @@ describe("the AWS preflight check reports", () => {
             ],
         },
         {
-            title: "more vCPUs than the account may have",
+            title: "an exceeded vCPU quota",
             seen: { vcpuQuota: 10 },
             expected: [
                 "the machines need 12 vCPUs, but this account has a quota of 10 for standard instances in eu-central-1; " +
@@ -128,13 +128,13 @@ describe("the AWS preflight check reports", () => {
             ],
         },
         {
-            title: "nothing, of vCPUs of spot instances, which have another quota",
+            title: "no vCPU quota error for spot instances, which have a separate quota",
             given: { awsMachines: { worker: { spot: true } } },
             seen: { vcpuQuota: 8 },
             expected: [],
         },
         {
-            title: "a VPC that overlaps the pods, and has no DNS",
+            title: "a VPC that overlaps the pod subnet and has DNS disabled",
             given: existing,
             seen: { vpc: { ...vpcSeen, cidr: "10.244.0.0/20", hasDns: false } },
             expected: [

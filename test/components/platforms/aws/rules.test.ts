@@ -8,13 +8,13 @@ const good = { platform: "aws", awsZones: zones, awsAllowedCidrs: ["203.0.113.7/
 
 describe("the configuration keys of platform aws", () => {
     const accepted: { title: string; given: Record<string, unknown> }[] = [
-        { title: "zones and a network that may come in", given: {} },
-        { title: "everybody, when it is said", given: { awsAllowedCidrs: ["0.0.0.0/0"] } },
+        { title: "zones and an allowed CIDR", given: {} },
+        { title: "an explicit 0.0.0.0/0", given: { awsAllowedCidrs: ["0.0.0.0/0"] } },
         { title: "one zone for one control plane", given: { awsZones: zones.slice(0, 1), controlPlaneNodes: 1 } },
-        { title: "a network of local machines that pods have on AWS", given: { podSubnet: "172.30.0.0/16" } },
-        { title: "a bastion that is there, in a VPC without public subnets", given: withBastion },
+        { title: "a pod subnet that overlaps the network of platform local", given: { podSubnet: "172.30.0.0/16" } },
+        { title: "an existing bastion in a VPC without public subnets", given: withBastion },
         {
-            title: "a bastion that comes from a network, with the comment of its key",
+            title: "a bastion with a source CIDR and a comment in its host key",
             given: {
                 ...withBastion,
                 awsBastion: {
@@ -25,10 +25,10 @@ describe("the configuration keys of platform aws", () => {
             },
         },
         {
-            title: "a key of a bastion in the format of before OpenSSH",
+            title: "a bastion key in PKCS#8 format",
             given: { ...withBastion, awsBastionKey: "-----BEGIN PRIVATE KEY-----\nMC4C\n-----END PRIVATE KEY-----\n" },
         },
-        { title: "a name of one's own", given: { controlPlaneEndpoint: "api.prod.example.com" } },
+        { title: "a custom DNS name as the endpoint", given: { controlPlaneEndpoint: "api.prod.example.com" } },
     ];
 
     for (const { title, given } of accepted) {
@@ -39,7 +39,7 @@ describe("the configuration keys of platform aws", () => {
 
     const refused: { title: string; given: Record<string, unknown>; expected: string[] }[] = [
         {
-            title: "no zones and nobody who may come in",
+            title: "empty lists of zones and allowed CIDRs",
             given: { awsZones: [], awsAllowedCidrs: [] },
             expected: [
                 "awsZones: platform aws needs 2 or 3 availability zones; for example [eu-central-1a, eu-central-1b, eu-central-1c]",
@@ -54,7 +54,7 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "a zone that is there twice",
+            title: "a duplicate zone",
             given: { awsZones: ["eu-central-1a", "eu-central-1a"] },
             expected: ["awsZones: eu-central-1a, eu-central-1a contains a duplicate zone"],
         },
@@ -76,24 +76,24 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "a VPC that is too small, or no network",
+            title: "a VPC that is too small",
             given: { awsVpc: { cidr: "10.0.0.0/25" } },
             expected: ["awsVpc: cidr: 10.0.0.0/25 is a /25; use a /16 to a /24"],
         },
         {
-            title: "a VPC without room for its machines",
+            title: "a VPC with too few addresses for its machines",
             given: { awsVpc: { cidr: "10.0.0.0/24" }, workerNodes: 200 },
             expected: [
                 "awsVpc: cidr: 10.0.0.0/24 has room for 59 machines per zone, but the cluster needs 68; use a larger CIDR",
             ],
         },
         {
-            title: "a VPC that is no CIDR",
+            title: "a malformed VPC CIDR",
             given: { awsVpc: { cidr: "10.0.0.0" } },
             expected: ['awsVpc: cidr: "10.0.0.0" is not an IPv4 CIDR; for example 10.0.0.0/16'],
         },
         {
-            title: "a VPC that is made and is there",
+            title: "a VPC with both `id` and `cidr`",
             given: { awsVpc: { id: "vpc-1a", cidr: "10.0.0.0/16" } },
             expected: ["awsVpc: `cidr` and `nat` apply only to a new VPC; remove them, or remove `id`"],
         },
@@ -105,7 +105,7 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "a field of a VPC that is not known",
+            title: "an unknown VPC field",
             given: { awsVpc: { cdir: "10.0.0.0/16" } },
             expected: ['awsVpc: "cdir" is not known; a VPC has cidr, nat, id, privateSubnets, publicSubnets'],
         },
@@ -119,7 +119,7 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "a network that is none",
+            title: "malformed allowed CIDRs",
             given: { awsAllowedCidrs: ["203.0.113.7", "203.0.113.7/24"] },
             expected: [
                 'awsAllowedCidrs: "203.0.113.7" is not an IPv4 CIDR; for example 203.0.113.7/32',
@@ -127,7 +127,7 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "a network or an addon that is given more than once",
+            title: "a duplicate CIDR or addon",
             given: {
                 awsAllowedCidrs: ["203.0.113.7/32", "198.51.100.0/24", "203.0.113.7/32", "203.0.113.7/32"],
                 awsAddons: ["ecr", "ecr"],
@@ -138,17 +138,17 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "a bastion that is not described",
+            title: "a bastion with a missing field",
             given: { ...withBastion, awsBastion: { host: "bastion.example.com", user: "admin" } },
             expected: ["awsBastion: hostKey is missing; a bastion has host, user, hostKey, from"],
         },
         {
-            title: "a field of a bastion that is not known",
+            title: "an unknown bastion field",
             given: { awsBastion: { ...existingBastion.awsBastion, port: 2222 } },
             expected: ['awsBastion: "port" is not known; a bastion has host, user, hostKey, from'],
         },
         {
-            title: "a bastion that is none",
+            title: "a bastion with malformed fields",
             given: {
                 ...withBastion,
                 awsBastion: { host: "http://bastion", user: "Admin!", hostKey: "ssh-rsa AAAA", from: "sg" },
@@ -163,14 +163,14 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "everybody as a bastion",
+            title: "0.0.0.0/0 as the bastion's source",
             given: { ...withBastion, awsBastion: { ...existingBastion.awsBastion, from: "0.0.0.0/0" } },
             expected: [
                 "awsBastion: from: 0.0.0.0/0 allows every address; give the bastion's security group, for example sg-0a1b2c3d",
             ],
         },
         {
-            title: "a bastion that is there before its VPC, and settings of one that is made",
+            title: "an existing bastion with a new VPC or with machine settings",
             given: { ...existingBastion, awsMachines: { bastion: { type: "t4g.large" } } },
             expected: [
                 "awsBastion: an existing bastion cannot reach a new VPC; set awsVpc to the id and subnets of the VPC that the bastion is in",
@@ -186,7 +186,7 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "a key that is none, without showing it",
+            title: "an invalid bastion key, without printing it",
             given: { ...withBastion, awsBastionKey: "~/.ssh/bastion" },
             expected: [
                 "awsBastionKey: the value is not an SSH private key; run npm run pulumi -- config set --secret awsBastionKey < FILE",
@@ -196,14 +196,14 @@ describe("the configuration keys of platform aws", () => {
             bastionKeyOf("aes256-ctr"),
             "-----BEGIN ENCRYPTED PRIVATE KEY-----\nMC4C\n-----END ENCRYPTED PRIVATE KEY-----",
         ].map((awsBastionKey, index) => ({
-            title: `a key that asks for a passphrase, form ${index + 1}`,
+            title: `a passphrase-protected bastion key, format ${index + 1}`,
             given: { ...withBastion, awsBastionKey },
             expected: [
                 "awsBastionKey: the key has a passphrase, which cannot be entered during an update; create a key without a passphrase for this cluster",
             ],
         })),
         {
-            title: "a public endpoint that nobody may reach",
+            title: "a public endpoint without allowed CIDRs",
             given: {
                 ...withBastion,
                 awsVpc: { ...existingVpc, publicSubnets: ["subnet-2a", "subnet-2b", "subnet-2c"] },
@@ -214,7 +214,7 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "an endpoint that no Network Load Balancer has",
+            title: "an endpoint that a Network Load Balancer cannot serve",
             given: { controlPlaneEndpoint: "192.0.2.1:6443" },
             expected: [
                 'controlPlaneEndpoint: "192.0.2.1:6443" cannot be used with a Network Load Balancer; ' +
@@ -222,7 +222,7 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "API servers that its health checks cannot ask",
+            title: "a minimum TLS version that the load balancer's health checks do not support",
             given: { apiServerExtraArgs: { "tls-min-version": "VersionTLS13" } },
             expected: [
                 "apiServerExtraArgs: tls-min-version: with VersionTLS13 the load balancer's health checks fail, because they use TLS 1.2; " +
@@ -230,12 +230,12 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "machines of a pool that there is not",
+            title: "machine settings for an unknown pool",
             given: { awsMachines: { wroker: { type: "m7g.large" } } },
             expected: ['awsMachines: "wroker" is not a pool of this cluster; did you mean worker?'],
         },
         {
-            title: "machines that are none",
+            title: "an invalid instance type and disk size",
             given: { awsMachines: { worker: { type: "large", disk: 8 } } },
             expected: [
                 'awsMachines: worker: type: "large" is not an instance type (such as m7g.large)',
@@ -243,14 +243,14 @@ describe("the configuration keys of platform aws", () => {
             ],
         },
         {
-            title: "control planes that AWS may end at any time",
+            title: "spot instances for control planes",
             given: { awsMachines: { "control-plane": { spot: true } } },
             expected: [
                 "awsMachines: control-plane: spot: only worker pools can use spot instances, because AWS may terminate such instances at any time",
             ],
         },
         {
-            title: "an image that is not known",
+            title: "an unknown image",
             given: { awsImage: "fedora" },
             expected: [
                 'awsImage: "fedora" is not known; use debian-13, ubuntu-24.04 or an AMI id, for example ami-0a1b2c3d',

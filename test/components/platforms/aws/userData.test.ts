@@ -80,8 +80,12 @@ describe("the user data of a machine", () => {
     });
 
     [
-        { title: "turns off the penalties of an sshd that has them", sshd: "", expected: "PerSourcePenalties no\n" },
-        { title: "says nothing of penalties to an sshd that would not start", sshd: "exit 255", expected: undefined },
+        {
+            title: "disables PerSourcePenalties if sshd supports the option",
+            sshd: "",
+            expected: "PerSourcePenalties no\n",
+        },
+        { title: "omits PerSourcePenalties if sshd rejects the option", sshd: "exit 255", expected: undefined },
     ].forEach(({ title, sshd, expected }) => {
         it(title, () => {
             const node = fakeNode();

@@ -324,9 +324,9 @@ describe("claim-machine.sh, when a machine is removed,", () => {
             title: "a control plane that shared the virtual address",
             files: [...leaves.worker, ...leaves.controlPlane, ...leaves.virtualAddress],
         },
-        { title: "a machine with none of it", files: [] },
+        { title: "a machine with nothing installed", files: [] },
         {
-            title: "a machine of which an earlier run had removed half",
+            title: "a partly cleaned machine",
             files: [`${records}/containerd`, `${records}/kubelet`],
         },
     ];

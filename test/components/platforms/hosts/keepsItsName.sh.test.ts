@@ -50,7 +50,7 @@ describe("keeps-its-name.sh", () => {
 
     const others = [
         { title: "no API server answers", answer: "exit 1" },
-        { title: "the Node has no mark yet", answer: ":" },
+        { title: "the Node has no machine annotation yet", answer: ":" },
     ];
     others.forEach(({ title, answer }) => {
         it(`lets the kubelet start while ${title}`, () => {

@@ -128,7 +128,7 @@ describe("the API endpoint on platform hosts", () => {
             balances: true,
         },
         {
-            title: "is the load balancer as this computer reaches it",
+            title: "is the load balancer's `host` for access from this computer",
             given: {
                 hosts: {
                     ...hostsOf(names),
@@ -139,13 +139,13 @@ describe("the API endpoint on platform hosts", () => {
             balances: true,
         },
         {
-            title: "has a name of the user's",
+            title: "can be a custom DNS name",
             given: { controlPlaneEndpoint: "api.example.com" },
             expected: ["api.example.com:6443", "api.example.com:6443"],
             balances: true,
         },
         {
-            title: "is a load balancer of the user's",
+            title: "can be an external load balancer",
             given: {
                 hosts: hostsOf(["admin", ...names.slice(1)]),
                 controlPlaneEndpoint: "api.example.com:443",

@@ -35,33 +35,33 @@ describe("the machines in `hosts`", () => {
     const good: { title: string; given: Record<string, unknown> }[] = [
         { title: "each has an entry", given: { hosts: machines } },
         {
-            title: "that of a worker which is taken out stays",
+            title: "a worker in withoutNodes keeps its entry",
             given: { hosts: hostsOf([...names, "worker-2"]), workerNodes: 2, withoutNodes: ["worker-2"] },
         },
         {
-            title: "a load balancer of the user's stands in front of a machine for kubectl",
+            title: "there is an external load balancer and an admin machine",
             given: {
                 hosts: hostsOf(["admin", "control-plane-1", "worker-1"]),
                 controlPlaneEndpoint: "api.example.com",
             },
         },
         {
-            title: "the endpoint is a name of the load balancer",
+            title: "the endpoint is a DNS name for the load balancer",
             given: { hosts: machines, controlPlaneEndpoint: "api.example.com" },
         },
         {
-            title: "a load balancer of the user's answers at a port of its own",
+            title: "an external load balancer uses a custom port",
             given: {
                 hosts: hostsOf(["admin", "control-plane-1", "worker-1"]),
                 controlPlaneEndpoint: "api.example.com:443",
             },
         },
         {
-            title: "the others are reached over the load balancer",
+            title: "the load balancer is the bastion",
             given: { hosts: machines, hostsBastion: "load-balancer" },
         },
         {
-            title: "there are machines of etcd and of a pool too",
+            title: "they include external etcd and a worker pool",
             given: {
                 hosts: hostsOf([...names, "etcd-1", "gpu-1"]),
                 etcd: "external",
@@ -101,7 +101,7 @@ describe("the machines in `hosts`", () => {
             ],
         },
         {
-            title: "a machine has the name of an inventory",
+            title: "a name does not follow the naming scheme",
             given: { hosts: hostsOf([...names, "master1"]) },
             expected: [
                 'hosts: "master1" is not a machine of this cluster; ' +
@@ -109,14 +109,14 @@ describe("the machines in `hosts`", () => {
             ],
         },
         {
-            title: "there is a machine more than the counts say",
+            title: "there are more machines than the node counts allow",
             given: { hosts: hostsOf([...names, "worker-2"]) },
             expected: [
                 'hosts: "worker-2" is not a machine of this cluster; raise the node count of its pool, or remove the entry',
             ],
         },
         {
-            title: "the number of a name is that of no node",
+            title: "the number in a name matches no node",
             given: { hosts: hostsOf(["load-balancer", "control-plane-1", "worker-2"]) },
             expected: [
                 `hosts: no machine is given for worker-1; add an entry such as worker-1: ${example}`,
@@ -124,36 +124,36 @@ describe("the machines in `hosts`", () => {
             ],
         },
         {
-            title: "there is no way to the API servers",
+            title: "there is neither a load balancer nor an endpoint",
             given: { hosts: hostsOf(["control-plane-1", "worker-1"]) },
             expected: nothingGiven.slice(1),
         },
         {
-            title: "there are two ways",
+            title: "both load-balancer and admin are listed",
             given: { hosts: hostsOf([...names, "admin"]) },
             expected: ["hosts: kubectl runs on the load-balancer, so admin is not needed; remove the admin entry"],
         },
         {
-            title: "the way of the user's is not named",
+            title: "an admin machine is listed without controlPlaneEndpoint",
             given: { hosts: hostsOf(["admin", "control-plane-1", "worker-1"]) },
             expected: [
                 'controlPlaneEndpoint: is missing, and "hosts" has no load-balancer entry; set this key to the address of your own load balancer (for example api.example.com:6443), or set virtualAddress',
             ],
         },
         {
-            title: "they are reached over a machine that is not there",
+            title: "the bastion has no entry",
             given: { hosts: machines, hostsBastion: "admin" },
             expected: [
                 'hostsBastion: there is no admin entry under "hosts"; use load-balancer, or remove hostsBastion',
             ],
         },
         {
-            title: "they are reached over a node",
+            title: "the bastion is a node",
             given: { hosts: machines, hostsBastion: "control-plane-1" },
             expected: ['hostsBastion: "control-plane-1" is not known; use load-balancer or admin'],
         },
         {
-            title: "the endpoint is another machine, at another port",
+            title: "the endpoint's address and port are not the load balancer's",
             given: { hosts: machines, controlPlaneEndpoint: "10.0.0.2:443" },
             expected: [
                 "controlPlaneEndpoint: the load-balancer does not listen on port 443; use 6443",
@@ -169,7 +169,7 @@ describe("the machines in `hosts`", () => {
             ],
         },
         {
-            title: "a port is none",
+            title: "a port is out of range",
             given: changed({ port: 70000 }),
             expected: ["hosts: worker-1: port: 70000 is not a port; use 1 to 65535"],
         },
@@ -179,7 +179,7 @@ describe("the machines in `hosts`", () => {
             expected: [`hosts: worker-1: address is missing; for example ${example}`],
         },
         {
-            title: "an address is a name",
+            title: "an address is a DNS name",
             given: changed({ address: "worker-1.example.com" }),
             expected: [
                 'hosts: worker-1: address: "worker-1.example.com" is not an IPv4 address that the other machines can reach; ' +
@@ -187,14 +187,14 @@ describe("the machines in `hosts`", () => {
             ],
         },
         {
-            title: "an address is a pod's",
+            title: "an address is in the pod subnet",
             given: changed({ address: "10.244.0.9" }),
             expected: [
                 "hosts: worker-1: address: 10.244.0.9 lies in podSubnet 10.244.0.0/16; choose subnets that do not overlap",
             ],
         },
         {
-            title: "the rest of an entry is malformed",
+            title: "host, user and hostKey are malformed",
             given: changed({ host: "10.0.0.256", user: "The Admin", hostKey: "ssh-rsa AAAA" }),
             expected: [
                 'hosts: worker-1: host: "10.0.0.256" is neither a name nor an address; for example node.example.com',

@@ -23,9 +23,9 @@ const alone = hostsOf(["admin", ...controlPlanes]);
 describe("virtualAddress", () => {
     const good: { title: string; given: Record<string, unknown> }[] = [
         { title: "two load balancers", given: { hosts: pair } },
-        { title: "control planes", given: { hosts: alone } },
-        { title: "a name that leads to it", given: { hosts: alone, controlPlaneEndpoint: "api.example.com" } },
-        { title: "itself as the endpoint", given: { hosts: pair, controlPlaneEndpoint: "10.0.0.100:6443" } },
+        { title: "control planes without a load balancer", given: { hosts: alone } },
+        { title: "a DNS name as the endpoint", given: { hosts: alone, controlPlaneEndpoint: "api.example.com" } },
+        { title: "the virtual IP as the endpoint", given: { hosts: pair, controlPlaneEndpoint: "10.0.0.100:6443" } },
     ];
     for (const { title, given } of good) {
         it(`accepts ${title}`, () => {
@@ -36,12 +36,12 @@ describe("virtualAddress", () => {
     const example = "choose an unused address in their network, for example 10.0.0.10";
     const bad: { title: string; given: Record<string, unknown>; expected: string[] }[] = [
         {
-            title: "a name",
+            title: "a DNS name",
             given: { hosts: alone, virtualAddress: "api.example.com" },
             expected: [`virtualAddress: "api.example.com" is not an IPv4 address that machines can use; ${example}`],
         },
         {
-            title: "an address of no machine",
+            title: "a multicast address",
             given: { hosts: alone, virtualAddress: "224.0.0.18" },
             expected: [`virtualAddress: "224.0.0.18" is not an IPv4 address that machines can use; ${example}`],
         },
@@ -54,7 +54,7 @@ describe("virtualAddress", () => {
             ],
         },
         {
-            title: "an address of Services",
+            title: "an address in the Service subnet",
             given: { hosts: pair, virtualAddress: "10.96.0.9" },
             expected: [
                 "virtualAddress: 10.96.0.9 lies in serviceSubnet 10.96.0.0/12; choose an unused address in the machines' network",
@@ -84,7 +84,7 @@ describe("virtualAddress", () => {
             ],
         },
         {
-            title: "its absence where there are two load balancers",
+            title: "two load balancers without a virtual IP",
             given: { hosts: pair, virtualAddress: "" },
             expected: [
                 "hosts: load-balancer-2 needs a virtual IP to share with load-balancer; set virtualAddress to an unused address, or remove load-balancer-2",
@@ -101,13 +101,13 @@ describe("virtualAddress", () => {
 describe("the machines that share a virtual address", () => {
     const forms = [
         {
-            title: "are the two load balancers, as HAProxy says of itself",
+            title: "are the two load balancers, which check HAProxy's /health",
             hosts: pair,
             machines: ["load-balancer", "load-balancer-2"],
             health: "http://127.0.0.1:8404/health",
         },
         {
-            title: "are the control planes, as the API server says of itself",
+            title: "are the control planes, which check the API server's /readyz",
             hosts: alone,
             machines: controlPlanes,
             health: "https://127.0.0.1:6443/readyz",

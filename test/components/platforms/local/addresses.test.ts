@@ -48,17 +48,17 @@ describe("assignHosts", () => {
     const all = Object.fromEntries(Array.from({ length: 60 }, (_, index) => [`old-${index + 1}`, 40 + index]));
     const cases: { title: string; names: readonly string[]; before?: Hosts; expected: Hosts }[] = [
         {
-            title: "leaves out machines whose names say their host",
+            title: "omits machines whose names determine their host number",
             names: ["load-balancer", "control-plane-1", "worker-1"],
             expected: {},
         },
         {
-            title: "gives new names the lowest free hosts in their order",
+            title: "assigns the lowest free host numbers to new names, in order",
             names: ["worker-1", "gpu-1", "gpu-2", "big-1"],
             expected: { "gpu-1": 40, "gpu-2": 41, "big-1": 42 },
         },
         {
-            title: "keeps the host of a name, whatever comes in front of it",
+            title: "keeps a name's host number when another name is inserted before it",
             names: ["big-1", "gpu-1"],
             before: { "gpu-1": 40 },
             expected: { "gpu-1": 40, "big-1": 41 },
@@ -70,13 +70,13 @@ describe("assignHosts", () => {
             expected: { "gpu-1": 40, "gpu-3": 42, "gpu-2": 41 },
         },
         {
-            title: "gives the host of a name that is gone to nobody else, and back when it returns",
+            title: "keeps the host number of a removed name reserved",
             names: ["gpu-2", "big-1"],
             before: { "gpu-1": 40, "gpu-2": 41 },
             expected: { "gpu-1": 40, "gpu-2": 41, "big-1": 42 },
         },
         {
-            title: "takes the hosts of names that are gone when no other is left",
+            title: "reuses the host numbers of removed names when no other is free",
             names: ["old-1", "new-1"],
             before: all,
             expected: { ...without(all, "old-2"), "new-1": 41 },

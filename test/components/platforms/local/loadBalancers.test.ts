@@ -27,10 +27,15 @@ describe("load balancers of platform local", () => {
     }
 
     for (const [title, before, after, expected] of [
-        ["may become two", {}, pair, /^$/],
-        ["do not become two while a node leaves", {}, { ...pair, workerNodes: 1 }, /^localLoadBalancers: .*worker-2/],
-        ["do not become one again", pair, {}, /^localLoadBalancers: cannot change from 2 to 1/],
-        ["keep the way to the machines", {}, overPort, /^localSshPort: cannot change from none to 16022/],
+        ["can scale from one to two", {}, pair, /^$/],
+        [
+            "cannot scale to two while a node is being removed",
+            {},
+            { ...pair, workerNodes: 1 },
+            /^localLoadBalancers: .*worker-2/,
+        ],
+        ["cannot scale back to one", pair, {}, /^localLoadBalancers: cannot change from 2 to 1/],
+        ["cannot change localSshPort", {}, overPort, /^localSshPort: cannot change from none to 16022/],
     ] as const) {
         it(title, () => {
             assert.match(validateUpdate(factsOf(before), factsOf(after)).join("\n"), expected);

@@ -48,7 +48,7 @@ describe("take-over.sh", () => {
     for (const [title, owner, kubectl, action, status] of [
         ["of another cluster", "staging 1a2b", "", "create", 97],
         ["if the Node's annotation cannot be removed", "prod lost", "exit 1", "create", 97],
-        ["of another state in a delete", "prod newer", "", "delete", 0],
+        ["of another Pulumi state during a delete", "prod newer", "", "delete", 0],
     ] as const) {
         it(`keeps the claim ${title}`, () => {
             claimedBy(owner);
