@@ -105,7 +105,7 @@ describe("the pools of a cluster", () => {
 describe("a pool", () => {
     const refused: { title: string; given: Record<string, unknown>; expected: string[] }[] = [
         {
-            title: "its name is that of something else",
+            title: "its name is reserved",
             given: { workerPools: { worker: { count: 1 } } },
             expected: ['workerPools: "worker" is a reserved name; choose another name, for example general'],
         },
@@ -118,7 +118,7 @@ describe("a pool", () => {
             ],
         },
         {
-            title: "it does not say how many nodes it has",
+            title: "it has no count",
             given: { workerPools: { gpu: {} } },
             expected: ["workerPools: gpu: count is missing; set it to the number of nodes in the pool"],
         },
@@ -144,7 +144,7 @@ describe("a pool", () => {
             ],
         },
         {
-            title: "its share is nothing",
+            title: "its maxUnavailable is zero",
             given: { workerMaxUnavailable: "0", workerPools: { gpu: { count: 1, maxUnavailable: "0%" } } },
             expected: [
                 'workerMaxUnavailable: "0" is neither a positive number of nodes nor a percentage; for example 2 or 25%',
@@ -153,7 +153,7 @@ describe("a pool", () => {
             ],
         },
         {
-            title: "its machines are no machines",
+            title: "its cpus and memory are invalid",
             given: { workerPools: { gpu: { count: 1, cpus: 0, memory: "4GB" } } },
             expected: [
                 "workerPools: gpu: cpus: 0 is too few; use 1 or more, or leave it out",
@@ -171,7 +171,7 @@ describe("a pool", () => {
             expected: ["workerPools: gpu: kubelet: cgroupDriver must be systemd, to match containerd; leave it out"],
         },
         {
-            title: "its labels and taints are none",
+            title: "its labels and taints are invalid",
             given: {
                 workerPools: {
                     gpu: { count: 1, labels: { "node-role.kubernetes.io/control-plane": "" }, taints: ["a"] },
@@ -230,7 +230,12 @@ describe("the name of a pool", () => {
     const cases: { title: string; on: Record<string, unknown>; pool: Record<string, unknown>; limit: number }[] = [
         { title: "leaves room for the number of a node", on: {}, pool: { count: 1 }, limit: 57 },
         { title: "leaves room for the id of an instance too", on: aws, pool: { count: 1 }, limit: 50 },
-        { title: "is no part of a node that is called by its instance", on: aws, pool: { autoscaling }, limit: 57 },
+        {
+            title: "needs no room for an instance id in an auto scaling pool",
+            on: aws,
+            pool: { autoscaling },
+            limit: 57,
+        },
     ];
 
     for (const { title, on, pool, limit } of cases) {
@@ -251,16 +256,16 @@ describe("hasOneNode", () => {
     const pools = { spot: { autoscaling: { min: 0, max: 3 } } };
 
     [
-        { title: "a control plane alone", given: one, expected: true },
+        { title: "a single control plane", given: one, expected: true },
         { title: "a control plane and a worker", given: { ...one, workerNodes: 1 }, expected: false },
         { title: "three control planes", given: { controlPlaneNodes: 3, workerNodes: 0 }, expected: false },
         {
-            title: "a worker that is taken out",
+            title: "a control plane whose only worker is in withoutNodes",
             given: { ...one, workerNodes: 1, withoutNodes: ["worker-1"] },
             expected: true,
         },
         {
-            title: "a pool that a scaler may fill",
+            title: "a control plane and an auto scaling pool",
             given: { ...one, ...aws, workerPools: pools },
             expected: false,
         },
@@ -282,7 +287,7 @@ describe("the keys withoutNodes and replace", () => {
             ],
         },
         {
-            title: "the number of a name is that of no node",
+            title: "a name's number is out of range",
             given: { workerNodes: 1, withoutNodes: ["worker-2"], replace: ["control-plane-4"] },
             expected: [
                 'withoutNodes: "worker-2" is not a node of this cluster; the cluster has worker-1 only; remove worker-2 from the list',
@@ -291,7 +296,7 @@ describe("the keys withoutNodes and replace", () => {
             ],
         },
         {
-            title: "a name is of a pool without nodes, and like that of another one",
+            title: "a name belongs to an empty pool and resembles another pool's node",
             given: { workerPools: { gpu: { count: 0 }, gpu2: { count: 1 } }, replace: ["gpu-1"] },
             expected: [
                 'replace: "gpu-1" is not a node of this cluster; ' +
@@ -299,7 +304,7 @@ describe("the keys withoutNodes and replace", () => {
             ],
         },
         {
-            title: "a name is none of the cluster's",
+            title: "a name matches no node",
             given: { workerPools: { gpu: { count: 2 } }, replace: ["database"] },
             expected: [
                 'replace: "database" is not a node of this cluster; ' +
@@ -307,7 +312,7 @@ describe("the keys withoutNodes and replace", () => {
             ],
         },
         {
-            title: "a load balancer is to be replaced that is none of the stack's",
+            title: "replace names the load balancer on AWS",
             given: {
                 platform: "aws",
                 awsZones: ["eu-central-1a", "eu-central-1b"],
@@ -320,7 +325,7 @@ describe("the keys withoutNodes and replace", () => {
             ],
         },
         {
-            title: "a load balancer is to be taken out",
+            title: "withoutNodes names a load balancer",
             given: { withoutNodes: ["load-balancer"] },
             expected: [
                 'withoutNodes: "load-balancer" is not a node of this cluster; ' +
@@ -328,7 +333,7 @@ describe("the keys withoutNodes and replace", () => {
             ],
         },
         {
-            title: "a control plane is to be taken out",
+            title: "withoutNodes names a control plane",
             given: { withoutNodes: ["control-plane-2"] },
             expected: [
                 "withoutNodes: control-plane-2 is a control plane, and removing it would leave an even number of control planes; " +

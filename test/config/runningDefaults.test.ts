@@ -10,7 +10,7 @@ describe("the defaults for Cilium's chart and Hubble's renewal", () => {
     for (const [title, given, running, expected] of [
         ["are the current ones in a new cluster", {}, undefined, [undefined, undefined]],
         ["stay in a cluster of an earlier release", {}, earlier, ["1.20.0", false]],
-        ["yield to the keys", { ...chartOf("1.20.3"), hubbleRenewal: true }, earlier, ["1.20.3", true]],
+        ["are overridden by the config keys", { ...chartOf("1.20.3"), hubbleRenewal: true }, earlier, ["1.20.3", true]],
         ["do not apply to another pod network", { cni: "flannel" }, earlier, [undefined, undefined]],
     ] as const) {
         it(title, () => {

@@ -44,7 +44,7 @@ const mistakes: readonly Mistake[] = [
         },
     },
     {
-        title: "the same for hosts without an identity",
+        title: "an edit that replaces all servers, for hosts without an identity",
         edit: { disk: "80", anonymous: true },
         command: upWithPreview,
         refusal: lostQuorum,

@@ -173,7 +173,7 @@ describe("the policy pack, as the real engine runs it", function () {
         const connections = [
             { title: "refuses a connection without a host key", connection: login, expected: ["host-keys"] },
             {
-                title: "takes one with a host key",
+                title: "accepts a connection with a host key",
                 connection: { ...login, hostKey: "ssh-ed25519 AAAA" },
                 expected: [],
             },

@@ -23,7 +23,7 @@ const restoreFrom = snapshotFile(snapshot());
 
 /** Expected reviews of edits to a cluster with 3 control planes and 2 workers. */
 const edits: readonly Edit[] = [
-    { title: "nothing", edit: {}, expected: "dev: nothing changes\n" },
+    { title: "no change", edit: {}, expected: "dev: nothing changes\n" },
     {
         title: "a flag of the API server",
         edit: { apiServerExtraArgs: { "max-requests-inflight": "500" } },
@@ -60,7 +60,7 @@ ClusterConfiguration of control-plane-1 to control-plane-3
 `,
     },
     {
-        title: "a worker that is taken out by name",
+        title: "removing a worker by name",
         edit: { withoutNodes: ["worker-1"] },
         expected: `dev: changes 1 machine, and part of the update cannot be undone
 
@@ -70,7 +70,7 @@ ClusterConfiguration of control-plane-1 to control-plane-3
 `,
     },
     {
-        title: "policies that nobody enforces any more",
+        title: "disabling NetworkPolicy enforcement",
         edit: { networkPolicies: "none" },
         expected: `dev: nothing changes on any machine
 
@@ -79,7 +79,7 @@ ClusterConfiguration of control-plane-1 to control-plane-3
 `,
     },
     {
-        title: "no metrics any more",
+        title: "removing metrics-server",
         edit: { metricsServer: "none" },
         expected: `dev: nothing changes on any machine
 
@@ -96,7 +96,7 @@ ClusterConfiguration of control-plane-1 to control-plane-3
 `,
     },
     {
-        title: "another machine for the first control plane",
+        title: "replacing the first control plane",
         edit: { replace: ["control-plane-1"] },
         expected: `dev: changes 1 machine, and part of the update cannot be undone
 
@@ -149,7 +149,7 @@ haproxy.cfg of load-balancer
 `,
     },
     {
-        title: "a field of all kubelets",
+        title: "a cluster-wide kubelet setting",
         edit: { kubelet: { maxPods: 50 } },
         expected: `dev: changes 5 machines
 
@@ -187,7 +187,7 @@ taints of worker-1, worker-2
 `,
     },
     {
-        title: "another pool of workers",
+        title: "a new worker pool",
         edit: { workerPools: { gpu: { count: 2 } } },
         expected: `dev: changes 2 machines
 
@@ -195,7 +195,7 @@ taints of worker-1, worker-2
 `,
     },
     {
-        title: "a line for HAProxy",
+        title: "an HAProxy setting",
         edit: { haproxy: { defaults: "timeout client 1h" } },
         expected: `dev: changes 1 machine
 
@@ -210,7 +210,7 @@ haproxy.cfg of load-balancer
 `,
     },
     {
-        title: "a change that a running cluster cannot take",
+        title: "a change to an immutable setting",
         edit: { podSubnet: "10.128.0.0/16" },
         expected: `dev: refused, nothing happens
 
@@ -229,7 +229,7 @@ haproxy.cfg of load-balancer
 `,
     },
     {
-        title: "another patch release of Kubernetes",
+        title: "a Kubernetes patch upgrade",
         edit: { kubernetesVersion: "1.37.99" },
         expected: `dev: changes 5 machines, and part of the update cannot be undone
 
@@ -344,8 +344,8 @@ describe("the review of an edit, as the real engine previews it", function () {
     });
 
     [
-        { title: "of a cluster", config: {}, all: edits },
-        { title: "of a cluster with external etcd", config: { etcd: "external" }, all: etcdEdits },
+        { title: "on a cluster with stacked etcd, for", config: {}, all: edits },
+        { title: "on a cluster with external etcd, for", config: { etcd: "external" }, all: etcdEdits },
     ].forEach(({ title, config, all }) => {
         describe(title, () => {
             let stack: StandInStack;

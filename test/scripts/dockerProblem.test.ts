@@ -14,7 +14,7 @@ context) echo "${endpoint}" ;;
 version) echo "\${COMPONENTS:-Engine containerd runc}" ;;
 esac`;
 
-describe("a Docker that cannot run the machines", () => {
+describe("docker_problem", () => {
     let folder: ScriptFolder;
 
     beforeEach(() => {
@@ -27,44 +27,44 @@ describe("a Docker that cannot run the machines", () => {
 
     const cases: { title: string; docker: string; env?: Record<string, string>; expected: string }[] = [
         {
-            title: "is none of those that can",
+            title: "accepts a local Docker Engine",
             docker: client('echo "Debian GNU/Linux 13 [name=seccomp]"'),
             expected: "",
         },
         {
-            title: "is none with Docker Desktop",
+            title: "accepts Docker Desktop",
             docker: client('echo "Docker Desktop [name=seccomp]"'),
             expected: "",
         },
         {
-            title: "is rootless",
+            title: "reports rootless Docker",
             docker: client('echo "Ubuntu 24.04 [name=seccomp name=rootless]"'),
             expected: `this Docker is rootless, so nodes cannot set kernel parameters; a local cluster requires ${engine}`,
         },
         {
-            title: "is another computer's",
+            title: "reports a remote daemon",
             docker: client("echo Debian", "ssh://me@server"),
             expected: `the Docker daemon runs on another computer, ${unreached}`,
         },
         {
-            title: "is Podman by the name of docker",
+            title: "reports Podman installed as the docker command",
             docker: client("echo fedora", undefined, "podman version 5.2.0"),
             expected: `the docker command is Podman; a local cluster requires ${engine}`,
         },
         {
-            title: "is Podman behind Docker's client",
+            title: "reports a Podman daemon behind the Docker client",
             docker: client("echo fedora"),
             env: { COMPONENTS: "Podman Engine Conmon" },
             expected: `the daemon behind the docker command is Podman; a local cluster requires ${engine}`,
         },
         {
-            title: "is stopped, and not this computer's own: no second one is put beside it",
+            title: "reports a stopped daemon of a non-default context",
             docker: client(silent, "unix:///home/me/.docker/desktop/docker.sock"),
             expected:
                 "the daemon of the selected Docker context does not respond: Cannot connect to the Docker daemon; start it, or select " +
                 "the local daemon with: docker context use default",
         },
-        { title: "is a client that waits for its daemon to be installed", docker: client(silent), expected: "" },
+        { title: "accepts a client whose local daemon can still be installed", docker: client(silent), expected: "" },
     ];
     cases.forEach(({ title, docker, env, expected }) => {
         it(title, () => {
@@ -78,7 +78,7 @@ describe("a Docker that cannot run the machines", () => {
         });
     });
 
-    it("denies access to the current user", () => {
+    it("reports that the current user has no access to Docker", () => {
         folder.stub("docker", client('echo "permission denied while trying to connect" >&2; exit 1'));
         folder.stub("id", "echo me");
 
@@ -88,7 +88,7 @@ describe("a Docker that cannot run the machines", () => {
         );
     });
 
-    it("is Ubuntu's snap, if the cache is in a hidden folder", () => {
+    it("reports Ubuntu's snap only if the cache is in a hidden folder", () => {
         folder.write("snap/docker", `#!/bin/bash\n${client("echo Ubuntu")}`);
         const snap = { PATH: `${folder.path}/snap:/usr/bin:/bin` };
 
@@ -99,7 +99,7 @@ describe("a Docker that cannot run the machines", () => {
         assert.equal(problem({ ...snap, PULUMI_KUBEADM_CACHE: `${folder.path}/cache` }), "");
     });
 
-    it("is missing and cannot be installed automatically", () => {
+    it("reports that Docker is missing and cannot be installed automatically", () => {
         const tools = ["bash", "dirname", "id"].map((tool) => `ln -s "$(command -v ${tool})" tools/`).join("; ");
 
         const run = folder.bash(

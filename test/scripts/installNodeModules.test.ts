@@ -53,7 +53,7 @@ describe("the packages of package-lock.json", () => {
     });
 
     const unfit = [
-        { title: "one is of another version", installed: { "node_modules/yaml": { version: "2.9.0" } } },
+        { title: "one has a different version", installed: { "node_modules/yaml": { version: "2.9.0" } } },
         { title: "one is missing", installed: {} },
     ];
     unfit.forEach(({ title, installed }) => {

@@ -65,11 +65,11 @@ describe("npm run test:aws", () => {
 
     for (const [title, answer, words] of [
         [
-            "has something with the tag",
+            "already has tagged resources",
             "describe-instances) echo i-1 ;;",
             /another run have the tag pulumi-kubeadm: awstest: i-1\n/,
         ],
-        ["cannot be asked what has the tag", "list-roles) exit 254 ;;", /permission to list/],
+        ["does not allow listing tagged resources", "list-roles) exit 254 ;;", /permission to list/],
     ] as const) {
         it(`touches nothing in an account that ${title}, even with --clean`, () => {
             awsAnswers(answer);
@@ -139,8 +139,8 @@ describe("npm run test:aws", () => {
     });
 
     for (const [title, answer, left] of [
-        ["what is left with the tag", "echo nat-1", "nat-1"],
-        ["that AWS could not be asked", "exit 254", "possibly more: a query to AWS failed"],
+        ["leftover tagged resources", "echo nat-1", "nat-1"],
+        ["a failed AWS query", "exit 254", "possibly more: a query to AWS failed"],
     ] as const) {
         it(`reports ${title} after the stack is destroyed`, () => {
             awsAnswers(`describe-nat-gateways) [[ ! -e stack-file ]] || ${answer} ;;`);

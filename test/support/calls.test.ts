@@ -7,7 +7,7 @@ const failed = (at: number): Call => ({ began: at - 400, at, isAnswered: false }
 describe("sumOf", () => {
     const cases: { title: string; callers: Call[][]; expected: ReturnType<typeof sumOf> }[] = [
         {
-            title: "nobody calls",
+            title: "there are no callers",
             callers: [],
             expected: { all: 0, failed: 0, lastFailure: undefined, longestGap: { from: 0, to: 0 } },
         },

@@ -37,7 +37,7 @@ describe("sshArguments", () => {
 describe("reportFrom", () => {
     const table: { title: string; ended: Parameters<typeof reportFrom>[0]; problem: string }[] = [
         {
-            title: "the last line of ssh's error",
+            title: "an ssh error, using its last line",
             ended: {
                 code: 255,
                 stdout: "",
@@ -46,7 +46,7 @@ describe("reportFrom", () => {
             problem: "ssh: connect to host 172.30.0.11 port 22: No route to host",
         },
         {
-            title: "what the script saw",
+            title: "a script failure",
             ended: {
                 code: 97,
                 stdout: "",
@@ -55,22 +55,22 @@ describe("reportFrom", () => {
             problem: "cut ended with an error",
         },
         {
-            title: "the exit code of a silent ssh",
+            title: "an ssh failure without output, using its exit code",
             ended: { code: 1, stdout: "", stderr: "" },
             problem: "ssh exited with code 1",
         },
         {
-            title: "the time limit there",
+            title: "a remote timeout",
             ended: { code: 124, stdout: "", stderr: "" },
             problem: "no report within 20 s",
         },
         {
-            title: "the time limit here",
+            title: "a local timeout",
             ended: { code: null, stdout: "", stderr: "" },
             problem: "no report within 20 s",
         },
         {
-            title: "a report that is none",
+            title: "a malformed report",
             ended: { code: 0, stdout: "hello", stderr: "" },
             problem: "the health report is truncated",
         },

@@ -96,8 +96,8 @@ describe("inspect.sh", () => {
     [
         { title: "a kubelet that delays a shutdown", period: "1m30s", logind: lock, expected: true },
         { title: "a kubelet that should delay a shutdown and does not", period: "1m30s", logind: "", expected: false },
-        { title: "nothing of a shutdown without a grace period", period: "0s", logind: "", expected: undefined },
-        { title: "nothing of a shutdown without logind", period: "1m30s", logind: "exit 1", expected: undefined },
+        { title: "no shutdown delay status without a grace period", period: "0s", logind: "", expected: undefined },
+        { title: "no shutdown delay status without logind", period: "1m30s", logind: "exit 1", expected: undefined },
     ].forEach(({ title, period, logind, expected }) => {
         it(`reports ${title}`, () => {
             node.write("/var/lib/kubelet/config.yaml", `shutdownGracePeriod: ${period}\n`);

@@ -24,21 +24,21 @@ const reviewed: Review = {
 
 describe("an update that was reviewed", () => {
     const cases: { title: string; now: Partial<Review>; expected: string[] }[] = [
-        { title: "does the same", now: {}, expected: [] },
+        { title: "matches if nothing has changed", now: {}, expected: [] },
         {
-            title: "does more",
+            title: "differs if it has an additional effect",
             now: { happens: [restart, { ...restart, nodes: ["control-plane-2"], noticed: "" }] },
             expected: ["+ control-plane-2: kube-apiserver restarts (apiServerExtraArgs)"],
         },
         {
-            title: "does less",
+            title: "differs if an effect is missing",
             now: { happens: [] },
             expected: [
                 "- control-plane-1: kube-apiserver restarts (apiServerExtraArgs); the API is unavailable during this step",
             ],
         },
         {
-            title: "writes another document",
+            title: "differs if it writes another document",
             now: { documents: [{ document: "haproxy.cfg", nodes: ["load-balancer"], diff: ["+timeout client 2h"] }] },
             expected: [
                 "- haproxy.cfg of load-balancer\n    +timeout client 1h",
@@ -46,7 +46,7 @@ describe("an update that was reviewed", () => {
             ],
         },
         {
-            title: "is refused",
+            title: "differs if it is now refused",
             now: { refused: ["workerNode: unknown key"], happens: [], documents: [], steps: [], checksums: {} },
             expected: [
                 "- control-plane-1: kube-apiserver restarts (apiServerExtraArgs); the API is unavailable during this step",
@@ -55,12 +55,12 @@ describe("an update that was reviewed", () => {
             ],
         },
         {
-            title: "changes a resource that no words are about",
+            title: "differs if it changes a resource that the review does not describe",
             now: { steps: ["update control-plane-1-settle", "update prod-dns"] },
             expected: ["+ update prod-dns"],
         },
         {
-            title: "sends other secrets",
+            title: "differs if it sends different secrets",
             now: { checksums: { "control-plane-1-settle": "2" } },
             expected: [
                 "~ control-plane-1: same Pulumi operations, but with a different secret, input or program version",

@@ -35,11 +35,23 @@ describe("Cilium", () => {
 
     for (const [title, given, expected] of [
         ["finds the API without a Service", {}, '"k8sServiceHost":"api.example.com","k8sServicePort":"443"'],
-        ["has hostPorts beside kube-proxy", {}, '"kubeProxyReplacement":false,"cni":{"chainingMode":"portmap"}'],
+        [
+            "supports hostPorts alongside kube-proxy",
+            {},
+            '"kubeProxyReplacement":false,"cni":{"chainingMode":"portmap"}',
+        ],
         ["replaces kube-proxy", { kubeProxyMode: "none" }, '"kubeProxyReplacement":true,"loadBalancer"'],
-        ["enforces no policies if so told", { networkPolicies: "none" }, '"policyEnforcementMode":"never"'],
+        [
+            "enforces no policies with networkPolicies: none",
+            { networkPolicies: "none" },
+            '"policyEnforcementMode":"never"',
+        ],
         ["renews Hubble's certificates", {}, '"tls":{"auto":{"method":"cronJob"}}'],
-        ["leaves them to Helm if so told", { hubbleRenewal: false }, '"clusterDomain":"cluster.local"}},'],
+        [
+            "leaves Hubble's certificates to Helm with hubbleRenewal: false",
+            { hubbleRenewal: false },
+            '"clusterDomain":"cluster.local"}},',
+        ],
         ["has IPv6 with dual stack", { podSubnet: "10.244.0.0/16,fd00::/56" }, '"ipv6":{"enabled":true}'],
         ["has one operator on one node", { workerNodes: 0 }, '"replicas":1'],
         ["runs on tainted control planes", { controlPlaneTaints: ["own:NoExecute"] }, '"key":"own"'],

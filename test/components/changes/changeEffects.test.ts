@@ -21,7 +21,7 @@ describe("the effect of a change is", () => {
         [
             { title: "nothing when nothing changes", to: {}, expected: [] },
             {
-                title: "nothing that is told when labels and taints change",
+                title: "not reported for labels and taints",
                 to: { workerLabels: { disk: "ssd" }, workerTaints: ["a:NoExecute"] },
                 expected: [],
             },
@@ -34,12 +34,12 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "nothing for nodes that come, and a line for those that go",
+                title: "nothing for added nodes, and a drain for removed nodes",
                 to: { controlPlaneNodes: 5, workerNodes: 1 },
                 expected: ["worker-2: the node is drained and leaves the cluster"],
             },
             {
-                title: "other kernel parameters on all nodes at the same time, and other instances",
+                title: "a sysctl update on all nodes at once, and an instance refresh, for sysctls",
                 from: { ...onAws, ...ofInstances },
                 to: { ...onAws, ...ofInstances, sysctls: { "vm.max_map_count": 262144 } },
                 expected: [
@@ -48,7 +48,7 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "a restart of static pods and the kubelet for a patch of Kubernetes",
+                title: "a restart of static pods and the kubelet for a patch upgrade",
                 from: { kubernetesVersion: "1.37.0" },
                 to: { kubernetesVersion: "1.37.1" },
                 expected: [
@@ -57,7 +57,7 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "a drain too for another minor",
+                title: "a drain and restarts for a minor upgrade",
                 from: { kubernetesVersion: "1.36.4" },
                 to: { kubernetesVersion: "1.37.1" },
                 expected: [
@@ -72,7 +72,7 @@ describe("the effect of a change is", () => {
                 expected: [`${members}: etcd restarts, one member at a time (etcdExtraArgs)`],
             },
             {
-                title: "another release of external etcd, before all else, for a minor that brings one",
+                title: "an upgrade of external etcd first, for a minor version with a newer etcd",
                 from: { etcd: "external", kubernetesVersion: "1.36.4" },
                 to: { etcd: "external", kubernetesVersion: "1.37.1" },
                 expected: [
@@ -82,18 +82,18 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "a restart of API servers for another number of members of external etcd",
+                title: "a restart of API servers when external etcd is resized",
                 from: { etcd: "external" },
                 to: { etcd: "external", etcdNodes: 5 },
                 expected: [`${controlPlanes}: kube-apiserver restarts, ${inTurn} (etcdNodes 3 to 5)`],
             },
             {
-                title: "a restart of API servers for another name",
+                title: "a restart of API servers for a new SAN",
                 to: { certSANs: ["api.example.com"] },
                 expected: [`${controlPlanes}: kube-apiserver restarts, ${inTurn} (certSANs)`],
             },
             {
-                title: "another load balancer for another port of the operator's",
+                title: "a load balancer replacement for a new localApiPort",
                 to: { localApiPort: 16444 },
                 expected: [
                     "load-balancer: the machine is replaced, and the API is unavailable in the meantime (localApiPort)",
@@ -121,7 +121,7 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "a restart of the kubelets of a pool for a field of theirs",
+                title: "a restart of a pool's kubelets for its kubelet settings",
                 from: { workerPools: { gpu: { count: 1 }, "gpu-big": { count: 1, kubelet: { maxPods: 20 } } } },
                 to: { workerPools: { gpu: { count: 2, kubelet: { maxPods: 30 } }, "gpu-big": { count: 1 } } },
                 expected: [
@@ -130,7 +130,7 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "a restart of all kubelets for a field of theirs",
+                title: "a restart of all kubelets for a cluster-wide kubelet setting",
                 to: { kubelet: { maxPods: 50 } },
                 expected: [
                     `${controlPlanes}: the kubelet restarts, pods keep running, ${inTurn} (kubelet)`,
@@ -150,7 +150,7 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "a restart of containerd for a setting of it, of all nodes or of a pool",
+                title: "a restart of containerd for its cluster-wide or per-pool settings",
                 from: { workerPools: { gpu: { count: 1 } } },
                 to: { containerd: "oom_score = -500", workerPools: { gpu: { count: 1, containerd: "temp = '/mnt'" } } },
                 expected: [
@@ -160,7 +160,7 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "another configuration for HAProxy",
+                title: "a reload of HAProxy for its settings",
                 to: { haproxy: { defaults: "timeout client 1h" } },
                 expected: ["load-balancer: HAProxy reloads, connections stay open (haproxy)"],
             },
@@ -181,7 +181,7 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "what the component does that a patch is for, whether it is new, changed or gone",
+                title: "a restart of the target component when a patch is added, changed or removed",
                 from: { patches: { "etcd0+merge.yaml": "spec: {a: 1}", "kube-scheduler+merge.yaml": "spec: {a: 1}" } },
                 to: {
                     patches: {
@@ -199,7 +199,7 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "other instances of pools that join by themselves, for what these run",
+                title: "an instance refresh of auto scaling pools for settings that their nodes use",
                 from: { ...onAws, ...ofInstances, kubernetesVersion: "1.37.0" },
                 to: {
                     ...onAws,
@@ -233,13 +233,13 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "nothing for settings of kube-proxy where there is none",
+                title: "nothing for kube-proxy settings when kube-proxy is disabled",
                 from: { cni: "none", kubeProxyMode: "none" },
                 to: { cni: "none", kubeProxyMode: "none", kubeProxy: { metricsBindAddress: "0.0.0.0:10249" } },
                 expected: [],
             },
             {
-                title: "other instances of such pools where kube-proxy goes",
+                title: "an instance refresh of auto scaling pools when kube-proxy is removed",
                 from: { ...onAws, ...ofInstances, cni: "none" },
                 to: { ...onAws, ...ofInstances, cni: "none", kubeProxyMode: "none" },
                 expected: [
@@ -248,7 +248,7 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "nothing for such instances for what they do not run",
+                title: "no instance refresh for control plane or kube-proxy settings",
                 from: { ...onAws, ...ofInstances },
                 to: {
                     ...onAws,
@@ -264,7 +264,7 @@ describe("the effect of a change is", () => {
                 ],
             },
             {
-                title: "other instances of the pool alone whose kubelet or containerd it is, and none of a pool that is new",
+                title: "an instance refresh only of an existing pool whose kubelet or containerd settings change",
                 from: { ...onAws, ...ofInstances, workerPools: { general: pool } },
                 to: {
                     ...onAws,

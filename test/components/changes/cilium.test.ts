@@ -7,13 +7,18 @@ import { chartOf, withCilium } from "../../support/withCilium";
 
 describe("a running Cilium", () => {
     for (const [title, before, after, expected] of [
-        ["takes the next minor", chartOf("1.19.6"), chartOf("1.20.3"), /^$/],
-        ["goes back by one", chartOf("1.20.3"), chartOf("1.19.6"), /^$/],
-        ["skips none", chartOf("1.19.6"), chartOf("1.21.0"), /use chart version 1.20 first$/],
-        ["skips none on the way to the default", chartOf("1.40.0"), {}, /use chart version 1.39 first$/],
+        ["can be upgraded by one minor version", chartOf("1.19.6"), chartOf("1.20.3"), /^$/],
+        ["can be downgraded by one minor version", chartOf("1.20.3"), chartOf("1.19.6"), /^$/],
+        ["cannot skip a minor version", chartOf("1.19.6"), chartOf("1.21.0"), /use chart version 1.20 first$/],
+        ["cannot skip a minor version to reach the default", chartOf("1.40.0"), {}, /use chart version 1.39 first$/],
         ["lets kube-proxy change its mode", {}, { kubeProxyMode: "iptables" }, /^$/],
-        ["keeps kube-proxy", {}, { kubeProxyMode: "none" }, /^kubeProxyMode: auto cannot become none/],
-        ["gets no kube-proxy", { kubeProxyMode: "none" }, {}, /^kubeProxyMode: none cannot become auto/],
+        [
+            "does not allow removing kube-proxy",
+            {},
+            { kubeProxyMode: "none" },
+            /^kubeProxyMode: auto cannot become none/,
+        ],
+        ["does not allow adding kube-proxy", { kubeProxyMode: "none" }, {}, /^kubeProxyMode: none cannot become auto/],
     ] as const) {
         it(title, () => {
             assert.match(validateUpdate(factsOf(before), factsOf(after)).join(), expected);

@@ -48,7 +48,7 @@ describe("data loss is a warning in the preview, and irreversible in the review"
         ["a replaced instance", aws, replaced, deleted],
         ["a replaced etcd member", aws, { generations: { "etcd-1": 1 } }, /^any etcd snapshots.* disks$/],
         ["a host that is reset", hosts, replaced, /^emptyDir.* stay on the machine$/],
-        ["another host", hosts, moved, /^emptyDir.* left behind/],
+        ["a node that moves to another host", hosts, moved, /^emptyDir.* left behind/],
         ["a restore", {}, restored, /after the snapshot, any etcd snapshots.*, local PersistentVolumes/],
         ["a restore on hosts", hosts, restored, /after the snapshot.* stay on the machine$/],
         ["a restore on another host", hosts, { ...restored, ...moved }, /the volumes of worker-2 are left behind/],

@@ -9,30 +9,25 @@ const ownKeys = { apiServerExtraArgs: { "encryption-provider-config": "/etc/kube
 
 describe("a change of the Secrets encryption key", () => {
     for (const [title, before, after, expected] of [
-        ["may begin encryption", {}, { hardened: true }, /^$/],
+        ["may enable encryption", {}, { hardened: true }, /^$/],
         ["may skip versions", { hardened: true }, { encryptionKeyVersion: 3 }, /^$/],
-        ["may come with more control planes", {}, { hardened: true, controlPlaneNodes: 5 }, /^$/],
-        ["is none where the user keeps their own keys", ownKeys, { ...ownKeys, hardened: true }, /^$/],
+        ["may be combined with adding control planes", {}, { hardened: true, controlPlaneNodes: 5 }, /^$/],
+        ["is not triggered by hardened if the user manages the keys", ownKeys, { ...ownKeys, hardened: true }, /^$/],
         [
-            "cannot go back",
+            "cannot lower the version",
             { encryptionKeyVersion: 2 },
             { hardened: true },
             /2 cannot become 1, because Secrets are encrypted/,
         ],
         [
-            "cannot end with hardened",
+            "cannot disable encryption by turning hardened off",
             { hardened: true },
             {},
             /set encryptionKeyVersion to 1 or more, even with hardened: false$/,
         ],
+        ["cannot replace the user's keys", ownKeys, { hardened: true }, /keys of your encryption-provider-config/],
         [
-            "cannot take the place of the user's keys",
-            ownKeys,
-            { hardened: true },
-            /keys of your encryption-provider-config/,
-        ],
-        [
-            "cannot come with fewer control planes",
+            "cannot be combined with removing control planes",
             { controlPlaneNodes: 5 },
             { hardened: true },
             /that are being removed \(control-plane-4, control-plane-5\)/,

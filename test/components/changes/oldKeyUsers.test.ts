@@ -15,7 +15,7 @@ describe("oldKeyUsers", () => {
         ["names older pods with a token", "sign", `${published}${users}end`, /API: shop\/old$/],
         ["names older token Secrets", "finish", `${published}${users}end`, /continue: ci\/old$/],
         ["names at most 30", "sign", `${published}${users.repeat(32)}end`, /: (\S+ ){30}and 2 more$/],
-        ["is silent without any", "sign", `${published}end`, undefined],
+        ["reports nothing if the old keys are unused", "sign", `${published}end`, undefined],
         ["warns of a truncated answer", "finish", published, /could not list/],
         ["warns of a missing date", "sign", `published \n${users}end`, /could not list/],
     ] as const) {

@@ -10,36 +10,40 @@ describe("certificates are", () => {
         expected: Record<string, string>;
     }[] = [
         { title: "not due in a new cluster", expiries: {}, expected: {} },
-        { title: "not due a day too early", expiries: { "control-plane-1": "2027-02-19" }, expected: {} },
         {
-            title: "due from then on",
+            title: "not due the day before the renewal window",
+            expiries: { "control-plane-1": "2027-02-19" },
+            expected: {},
+        },
+        {
+            title: "due on the first day of the renewal window",
             expiries: { "control-plane-1": "2027-02-18" },
             expected: { "control-plane-1": today },
         },
         {
-            title: "due after their end",
+            title: "due after they have expired",
             expiries: { "control-plane-1": "2026-11-01" },
             expected: { "control-plane-1": today },
         },
         {
-            title: "due on each node by itself",
+            title: "due for each node separately",
             expiries: { "control-plane-1": "2027-01-01", "control-plane-2": "2027-11-21" },
             expected: { "control-plane-1": today },
         },
         {
-            title: "not due again once they are renewed, on the day that is remembered",
+            title: "not due after a renewal, whose date stays recorded",
             before: { "control-plane-1": "2025-12-01" },
             expiries: { "control-plane-1": "2027-11-21" },
             expected: { "control-plane-1": "2025-12-01" },
         },
         {
-            title: "due anew when their end comes again",
+            title: "due again in the next renewal window",
             before: { "control-plane-1": "2025-12-01" },
             expiries: { "control-plane-1": "2026-12-01" },
             expected: { "control-plane-1": today },
         },
         {
-            title: "forgotten with their node",
+            title: "no longer tracked once their node is removed",
             before: { "control-plane-1": "2025-12-01", "control-plane-5": "2025-12-01" },
             expiries: { "control-plane-1": "2027-11-21" },
             expected: { "control-plane-1": "2025-12-01" },

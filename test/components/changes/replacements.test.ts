@@ -11,39 +11,39 @@ describe("generationsAfter", () => {
         nodesAfter?: readonly string[];
         expected: Record<string, number>;
     }[] = [
-        { title: "is empty where nothing was ever asked", expected: {} },
+        { title: "is empty if no replacement was ever requested", expected: {} },
         { title: "is 1 for a name that is new in the list", replace: ["worker-1"], expected: { "worker-1": 1 } },
         {
-            title: "is the same for a name that stays in the list",
+            title: "is unchanged for a name that stays in the list",
             before: { replace: ["worker-1"], generations: { "worker-1": 1 } },
             replace: ["worker-1"],
             expected: { "worker-1": 1 },
         },
         {
-            title: "is the same for a name that leaves the list",
+            title: "is unchanged for a name that is removed from the list",
             before: { replace: ["worker-1"], generations: { "worker-1": 1 } },
             expected: { "worker-1": 1 },
         },
         {
-            title: "is one more for a name that comes back to the list",
+            title: "is incremented for a name that is added to the list again",
             before: { generations: { "worker-1": 1 } },
             replace: ["worker-1"],
             expected: { "worker-1": 2 },
         },
         {
-            title: "counts each name by itself",
+            title: "counts each name separately",
             before: { replace: ["worker-1"], generations: { "worker-1": 4 } },
             replace: ["worker-1", "worker-2", "control-plane-1"],
             expected: { "control-plane-1": 1, "worker-1": 4, "worker-2": 1 },
         },
         {
-            title: "is 1 too for a node that no completed update had, whose machine may be lost",
+            title: "is 1 for a node that no completed update has recorded, since its machine may be lost",
             replace: ["worker-3"],
             nodesAfter: [...nodes, "worker-3"],
             expected: { "worker-3": 1 },
         },
         {
-            title: "forgets a node that is gone",
+            title: "drops a removed node",
             before: { generations: { "worker-2": 1 } },
             nodesAfter: ["control-plane-1", "worker-1"],
             expected: {},
@@ -97,7 +97,7 @@ describe("replacing a node's machine", () => {
             expected: [],
         },
         {
-            title: "is no matter when it was made before",
+            title: "does not block an upgrade once it is complete",
             from: cluster(1, { "control-plane-1": 1 }),
             to: cluster(1, { "control-plane-1": 1 }, "1.37.1"),
             expected: [],
@@ -109,7 +109,7 @@ describe("replacing a node's machine", () => {
             expected: [only],
         },
         {
-            title: "is refused for the only control plane also when others are to come",
+            title: "is refused for the only control plane even if the update adds more",
             from: cluster(1),
             to: cluster(3, { "control-plane-1": 1 }),
             expected: [only],
@@ -130,7 +130,7 @@ describe("replacing a node's machine", () => {
             ],
         },
         {
-            title: "is refused where no member of external etcd stays at its address",
+            title: "is refused if no external etcd member keeps its address",
             from: { ...external(members), machines: addresses("1") },
             to: { ...external(members), machines: addresses("2") },
             expected: [
@@ -139,13 +139,13 @@ describe("replacing a node's machine", () => {
             ],
         },
         {
-            title: "is allowed where one of them does",
+            title: "is allowed if one external etcd member keeps its address",
             from: { ...external(members), machines: addresses("1") },
             to: { ...external(members), machines: { ...addresses("2"), "etcd-3": "10.0.1.33 key" } },
             expected: [],
         },
         {
-            title: "is refused for the one member of external etcd that stays",
+            title: "is refused for the only remaining external etcd member",
             from: external(members),
             to: external(["etcd-1"], { "etcd-1": 1 }),
             expected: [
@@ -154,25 +154,25 @@ describe("replacing a node's machine", () => {
             ],
         },
         {
-            title: "is no matter when other members leave",
+            title: "is allowed for a worker while etcd members are removed",
             from: external(members),
             to: external(["etcd-1"], { "worker-1": 1 }),
             expected: [],
         },
         {
-            title: "is refused together with one for the machine that takes nodes out",
+            title: "is refused if the admin machine is replaced too",
             from: { ...cluster(3), machines: { "load-balancer": "10.0.0.5 key", "worker-1": "10.0.0.21 key" } },
             to: { ...cluster(3), machines: { "load-balancer": "10.0.0.6 key", "worker-1": "10.0.0.22 key" } },
             expected: [adminMoves("load-balancer")],
         },
         {
-            title: "is refused for the machine that takes nodes out when one leaves",
+            title: "is refused for the admin machine while a node is removed",
             from: { ...cluster(3), machines: { admin: "10.0.0.5 key" } },
             to: { ...cluster(3), workerNodes: [], machines: { admin: "10.0.0.5 other" } },
             expected: [adminMoves("admin")],
         },
         {
-            title: "is refused when the machine that takes nodes out is reached otherwise",
+            title: "is refused if the admin machine's login changes",
             from: { ...cluster(3), adminLogin: "root@10.0.0.5:22", machines: { admin: "10.0.0.5 key" } },
             to: {
                 ...cluster(3, { "worker-1": 1 }),
@@ -182,25 +182,25 @@ describe("replacing a node's machine", () => {
             expected: [adminMoves("admin")],
         },
         {
-            title: "is refused when there is another bastion on AWS",
+            title: "is refused if the AWS bastion changes",
             from: { ...cluster(3), platform: "aws", adminLogin: "ops@10.0.0.5 key" },
             to: { ...cluster(3, { "worker-1": 1 }), platform: "aws", adminLogin: "ops@10.0.0.6 key" },
             expected: [adminMoves("admin").replace("hosts: admin", "awsBastion: the bastion")],
         },
         {
-            title: "is refused when another one is to take nodes out",
+            title: "is refused if another machine becomes the admin machine",
             from: { ...cluster(3), machines: { "load-balancer": "10.0.0.5 key" } },
             to: { ...cluster(3, { "worker-1": 1 }), machines: { admin: "10.0.0.6 key" } },
             expected: [adminMoves("load-balancer")],
         },
         {
-            title: "is allowed for the machine that takes nodes out when none leaves",
+            title: "is allowed for the admin machine if no node is removed",
             from: { ...cluster(3), machines: { "load-balancer": "10.0.0.5 key" } },
             to: { ...cluster(3), workerNodes: ["worker-1", "worker-2"], machines: { "load-balancer": "10.0.0.6 key" } },
             expected: [],
         },
         {
-            title: "is allowed for all in a restore",
+            title: "is allowed together with the admin machine in a restore",
             from: { ...cluster(3), machines: { "load-balancer": "10.0.0.5 key", "worker-1": "10.0.0.21 key" } },
             to: {
                 ...cluster(3),
@@ -210,19 +210,19 @@ describe("replacing a node's machine", () => {
             expected: [],
         },
         {
-            title: "is refused for the only control plane of external etcd, which holds no data",
+            title: "is refused for the only control plane even with external etcd",
             from: external(["etcd-1"]),
             to: external(["etcd-1"], { "control-plane-1": 1 }),
             expected: [only.replace("holds the cluster's data", "serves the Kubernetes API")],
         },
         {
-            title: "is refused for the only control plane when the configuration names another one",
+            title: "is refused for the only control plane if its host changes",
             from: { ...cluster(1), machines: { "control-plane-1": "10.0.0.11 key" } },
             to: { ...cluster(1), machines: { "control-plane-1": "10.0.0.12 key" } },
             expected: [only.replace("replace:", "hosts:")],
         },
         {
-            title: "is refused for the only member of external etcd when the configuration names another one",
+            title: "is refused for the only external etcd member if its host changes",
             from: { ...external(["etcd-1"]), machines: { "etcd-1": "10.0.0.31 key" } },
             to: { ...external(["etcd-1"]), machines: { "etcd-1": "10.0.0.32 key" } },
             expected: [
@@ -250,7 +250,7 @@ describe("replacing a node's machine", () => {
             expected: [],
         },
         {
-            title: "is refused in a restore too when that one has another name until then",
+            title: "is refused even in a restore if the new host still belongs to another node",
             from: { ...cluster(3), machines: { "worker-1": "10.0.0.21 key", "worker-2": "10.0.0.22 key" } },
             to: { ...cluster(3), ...restored, machines: { "worker-1": "10.0.0.22 key" } },
             expected: [
@@ -259,7 +259,7 @@ describe("replacing a node's machine", () => {
             ],
         },
         {
-            title: "is refused when that one has another name until then",
+            title: "is refused if the new host still belongs to another node",
             from: { ...cluster(3), machines: { "worker-1": "10.0.0.21 key", "worker-2": "10.0.0.22 key" } },
             to: { ...cluster(3), machines: { "worker-1": "10.0.0.22 key", "worker-3": "10.0.0.23 key" } },
             expected: [
@@ -268,7 +268,7 @@ describe("replacing a node's machine", () => {
             ],
         },
         {
-            title: "is no matter for a machine that is named for the first time",
+            title: "is not triggered by a host that is recorded for the first time",
             from: { ...cluster(1), machines: {} },
             to: { ...cluster(1), machines: { "control-plane-1": "10.0.0.11 key" } },
             expected: [],
@@ -283,7 +283,7 @@ describe("replacing a node's machine", () => {
             ],
         },
         {
-            title: "is refused in an upgrade when it is to have another size",
+            title: "is refused in an upgrade if the machine's size changes",
             from: { ...cluster(3), sizes: { "worker-1": "2 CPUs", "worker-2": "2 CPUs" } },
             to: { ...cluster(3, {}, "1.37.1"), sizes: { "worker-1": "4 CPUs", "worker-2": "2 CPUs" } },
             expected: [
@@ -301,19 +301,19 @@ describe("replacing a node's machine", () => {
             ],
         },
         {
-            title: "is refused for the only control plane when it is to have another size",
+            title: "is refused for the only control plane if its size changes",
             from: { ...cluster(1), platform: "aws", sizes: { "control-plane-1": "t3.medium" } },
             to: { ...cluster(1), platform: "aws", sizes: { "control-plane-1": "m7i.large" } },
             expected: [only.replace("replace", "awsMachines")],
         },
         {
-            title: "is no matter for sizes that were not recorded, and those of new nodes",
+            title: "is not triggered by a size that is recorded for the first time",
             from: { ...cluster(3), sizes: { "worker-1": "2 CPUs" } },
             to: { ...cluster(3, {}, "1.37.1"), sizes: { "worker-1": "2 CPUs", "worker-2": "4 CPUs" } },
             expected: [],
         },
         {
-            title: "is refused in an upgrade when the configuration names another one",
+            title: "is refused in an upgrade if the node's host changes",
             from: { ...cluster(3), machines: { "worker-1": "10.0.0.21 key" } },
             to: { ...cluster(3, {}, "1.37.1"), machines: { "worker-1": "10.0.0.22 key" } },
             expected: [

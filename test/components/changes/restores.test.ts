@@ -12,23 +12,23 @@ const checksum = "0123456789abcdef";
 
 describe("restoreAfter", () => {
     const cases: { title: string; before?: Restore; from: string; expected: Restore }[] = [
-        { title: "is nothing where nothing was ever asked", from: "", expected: neverRestored },
-        { title: "counts a path that is new", from: "a.db", expected: first },
-        { title: "is the same for a path that stays", before: first, from: "a.db", expected: first },
+        { title: "records no restore if none was ever requested", from: "", expected: neverRestored },
+        { title: "starts a restore for a new path", from: "a.db", expected: first },
+        { title: "is unchanged for the same path", before: first, from: "a.db", expected: first },
         {
-            title: "keeps the origin of the data when the path is taken away",
+            title: "keeps the origin of the data when the path is removed",
             before: first,
             from: "",
             expected: { ...first, from: "" },
         },
         {
-            title: "begins anew for a path that comes back",
+            title: "starts another restore for a path that is set again",
             before: { ...first, from: "" },
             from: "a.db",
             expected: { from: "a.db", count: 2, origin: "2: a.db, sha256 0123456789ab" },
         },
         {
-            title: "begins anew for another path",
+            title: "starts another restore for a different path",
             before: first,
             from: "b.db",
             expected: { from: "b.db", count: 2, origin: "2: b.db, sha256 0123456789ab" },
@@ -66,7 +66,7 @@ describe("a restore", () => {
         { title: "is allowed", to: restored, expected: [] },
         { title: "is allowed with more nodes", to: { ...restored, workerNodes: ["w-1", "w-2"] }, expected: [] },
         {
-            title: "is allowed with the version of before an upgrade",
+            title: "is allowed with an earlier Kubernetes version",
             to: { ...restored, kubernetesVersion: "1.35.9" },
             expected: [],
         },
@@ -92,7 +92,7 @@ describe("a restore", () => {
             ],
         },
         {
-            title: "forbids nothing when there is none",
+            title: "restricts nothing unless it is requested",
             to: { ...cluster, kubernetesVersion: "1.37.1", workerNodes: [] },
             expected: [],
         },

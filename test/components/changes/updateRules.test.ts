@@ -106,7 +106,7 @@ describe("facts", () => {
 
 describe("a change is allowed when", () => {
     const cases: { title: string; from?: ClusterFacts; to: ClusterFacts }[] = [
-        { title: "there is none", to: before },
+        { title: "the configuration is the same", to: before },
         { title: "1 control plane becomes 3", from: controlPlanes(1), to: controlPlanes(3) },
         { title: "3 control planes become 5", from: controlPlanes(3), to: controlPlanes(5) },
         { title: "5 control planes become 3", from: controlPlanes(5), to: controlPlanes(3) },
@@ -117,10 +117,13 @@ describe("a change is allowed when", () => {
             from: clusterOf({ etcd: "external", controlPlaneNodes: "1" }),
             to: clusterOf({ etcd: "external", etcdExtraArgs: '{"heartbeat-interval":"200"}' }),
         },
-        { title: "workers come and go", to: clusterOf({ workerNodes: "0" }) },
-        { title: "it is an upgrade by a patch of two digits", to: clusterOf({ kubernetesVersion: "1.36.10" }) },
-        { title: "it is an upgrade by a minor", to: clusterOf({ kubernetesVersion: "1.37.1" }) },
-        { title: "workers leave with an upgrade", to: clusterOf({ kubernetesVersion: "1.37.1", workerNodes: "1" }) },
+        { title: "all workers are removed", to: clusterOf({ workerNodes: "0" }) },
+        { title: "it upgrades to a two-digit patch version", to: clusterOf({ kubernetesVersion: "1.36.10" }) },
+        { title: "it upgrades to the next minor version", to: clusterOf({ kubernetesVersion: "1.37.1" }) },
+        {
+            title: "workers are removed during an upgrade",
+            to: clusterOf({ kubernetesVersion: "1.37.1", workerNodes: "1" }),
+        },
         {
             title: "it restores a snapshot of an earlier version with that version",
             to: { ...clusterOf({ kubernetesVersion: "1.35.9" }), restore: restoreAfter(neverRestored, "a.db", "abc") },
@@ -209,7 +212,7 @@ describe("a change is refused when", () => {
                 `because this key determines the addresses of the machines; ${apart}`,
         },
         {
-            title: "tokens of running pods would be refused",
+            title: "tokens of running pods would have the wrong issuer",
             to: clusterOf({ apiServerExtraArgs: '{"service-account-issuer": "https://new"}' }),
             expected:
                 "apiServerExtraArgs: service-account-issuer: the service account tokens of running pods were issued by " +
@@ -217,7 +220,7 @@ describe("a change is refused when", () => {
                 "set the flag to [https://new, https://kubernetes.default.svc.cluster.local], and remove the old values after a day, when the tokens have been refreshed",
         },
         {
-            title: "tokens of running pods would be for somebody else",
+            title: "tokens of running pods would have the wrong audience",
             to: clusterOf({ apiServerExtraArgs: '{"api-audiences": "sts.amazonaws.com"}' }),
             expected:
                 "apiServerExtraArgs: api-audiences: the service account tokens of running pods were issued for " +
@@ -225,7 +228,7 @@ describe("a change is refused when", () => {
                 "set the flag to [sts.amazonaws.com, https://kubernetes.default.svc.cluster.local], and remove the old values after a day, when the tokens have been refreshed",
         },
         {
-            title: "etcd moves to machines of its own",
+            title: "stacked etcd becomes external",
             to: { etcd: "external", etcdNodes: ["etcd-1", "etcd-2", "etcd-3"], etcdVersion: "3.6.14" },
             expected: `etcd: stacked cannot become external, because this key determines where the cluster's data is stored; ${apart}`,
         },
@@ -237,14 +240,14 @@ describe("a change is refused when", () => {
                 "add the new control planes first, and remove the old ones in a second update",
         },
         {
-            title: "it is a downgrade by a minor",
+            title: "it downgrades the minor version",
             to: { kubernetesVersion: "1.35.9" },
             expected:
                 "kubernetesVersion: 1.36.4 cannot become 1.35.9, because Kubernetes cannot be downgraded; " +
                 "use 1.36.4 or later, or set restoreFrom to an etcd snapshot taken on the version that you want to go back to",
         },
         {
-            title: "it is a downgrade by a patch",
+            title: "it downgrades the patch version",
             to: { kubernetesVersion: "1.36.3" },
             expected:
                 "kubernetesVersion: 1.36.4 cannot become 1.36.3, because Kubernetes cannot be downgraded; " +
@@ -257,14 +260,14 @@ describe("a change is refused when", () => {
                 "kubernetesVersion: 1.36.4 cannot become 1.38.0, because minor versions cannot be skipped; upgrade to 1.37 first",
         },
         {
-            title: "control planes would leave together with an upgrade",
+            title: "it combines an upgrade with removing control planes",
             to: { kubernetesVersion: "1.37.1", controlPlaneNodes: ["control-plane-1"] },
             expected:
                 "kubernetesVersion: an upgrade and the removal of control planes (control-plane-2, control-plane-3) " +
                 "cannot be combined in one update; upgrade first, then remove the control planes",
         },
         {
-            title: "new nodes would join in the midst of an upgrade",
+            title: "it combines an upgrade with adding nodes",
             to: {
                 kubernetesVersion: "1.37.1",
                 controlPlaneNodes: [1, 2, 3, 4, 5].map((number) => `control-plane-${String(number)}`),

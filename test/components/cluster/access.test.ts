@@ -61,7 +61,7 @@ describe("the `access` output", () => {
 
     const unknown = pulumi.unknown as unknown as string;
     const table = [
-        { title: "takes a new address", worker: [{ host: "new" }], host: "new" },
+        { title: "records a new address", worker: [{ host: "new" }], host: "new" },
         { title: "keeps a machine that is being removed", worker: [], host: "worker-1" },
         {
             title: "keeps a machine whose replacement was skipped",

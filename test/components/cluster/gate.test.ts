@@ -56,7 +56,7 @@ describe("gate.sh", () => {
             seen: /seen: {4}etcd is not healthy: https:\/\/10\.0\.0\.12:2379 is unhealthy\n/,
         },
         {
-            title: "the answer of a member of etcd is missing",
+            title: "an etcd member does not respond",
             cluster: { health: "echo 'https://10.0.0.11:2379 is healthy: committed'; exit 1" },
             seen: /seen: {4}etcd is not healthy: not all members have answered in time\n/,
         },
@@ -99,12 +99,12 @@ describe("gate.sh", () => {
             seen: "the kubelet of control-plane-1 runs 1.38.2, newer than 1.37.1",
         },
         {
-            title: "a kubelet is of a newer patch of two digits",
+            title: "a kubelet has a newer, two-digit patch version",
             cluster: { nodeKubelets: ["control-plane-1 v1.37.1", "worker-1 v1.37.10"] },
             seen: "the kubelet of worker-1 runs 1.37.10, newer than 1.37.1",
         },
         {
-            title: "an API server is newer, and its kubelet not yet",
+            title: "an API server is newer, but its kubelet is not",
             cluster: {
                 nodeKubelets: ["control-plane-1 v1.37.1"],
                 apiServers: [

@@ -46,7 +46,7 @@ describe("the configuration derived from KubeadmCluster arguments", () => {
         ["one node", front, {}, ["control-plane-1"], [], []],
         ["workers", [...front, "worker-1", "worker-2"], {}, ["control-plane-1"], ["worker-1", "worker-2"], []],
         [
-            "a worker less in the middle",
+            "a gap in the worker numbers",
             [...front, "worker-1", "worker-3"],
             {},
             front.slice(1),

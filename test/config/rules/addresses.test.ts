@@ -13,19 +13,19 @@ describe("names and addresses", () => {
             ],
         },
         {
-            title: "the endpoint's port is none",
+            title: "the endpoint's port is out of range",
             given: { controlPlaneEndpoint: "api:70000" },
             expected: ["controlPlaneEndpoint: 70000 is not a port; use 1 to 65535"],
         },
         {
-            title: "the endpoint's port is no decimal number",
+            title: "the endpoint's port is not a decimal number",
             given: { controlPlaneEndpoint: "api:0x1921" },
             expected: [
                 'controlPlaneEndpoint: "api:0x1921" is not in the form host or host:port; for example api.example.com:6443',
             ],
         },
         {
-            title: "the endpoint is each machine itself",
+            title: "the endpoint is localhost",
             given: { controlPlaneEndpoint: "localhost" },
             expected: [
                 "controlPlaneEndpoint: localhost is local to each machine; use a name or an address that all machines can reach",
@@ -41,14 +41,14 @@ describe("names and addresses", () => {
             ],
         },
         {
-            title: "the endpoint is another address than that of the local load balancer",
+            title: "the endpoint's address is not the local load balancer's",
             given: { controlPlaneEndpoint: "172.30.0.11" },
             expected: [
                 "controlPlaneEndpoint: 172.30.0.11 differs from the load balancer's address, 172.30.0.5; use that address, or remove the key",
             ],
         },
         {
-            title: "the endpoint is another port than that of the local load balancer",
+            title: "the endpoint's port is not the local load balancer's",
             given: { controlPlaneEndpoint: "172.30.0.5:443" },
             expected: ["controlPlaneEndpoint: the load balancer does not listen on port 443; use 6443"],
         },
@@ -61,12 +61,12 @@ describe("names and addresses", () => {
             ],
         },
         {
-            title: "the DNS domain is not one",
+            title: "the DNS domain is invalid",
             given: { dnsDomain: "cluster_local" },
             expected: ['dnsDomain: "cluster_local" is not a lower-case DNS name; a DNS name cannot contain "_"'],
         },
         {
-            title: "an alternative name is none",
+            title: "a SAN is invalid",
             given: { certSANs: ["api.example.com", "https://api", "10.0.0.256", "*.example.com", "10.1", "::1"] },
             expected: ["https://api", "10.0.0.256", "10.1"].map(
                 (name) => `certSANs: "${name}" is neither an IP address nor a DNS name; for example api.example.com`,
@@ -90,7 +90,7 @@ describe("names and addresses", () => {
 
     const accepted: { title: string; given: Record<string, unknown> }[] = [
         { title: "the endpoint is the local load balancer", given: { controlPlaneEndpoint: "172.30.0.5:6443" } },
-        { title: "the endpoint is a name of it", given: { controlPlaneEndpoint: "api.example.com" } },
+        { title: "the endpoint is a DNS name", given: { controlPlaneEndpoint: "api.example.com" } },
         { title: "the mirror is a folder", given: { mirror: "file:///srv/mirror" } },
     ];
 

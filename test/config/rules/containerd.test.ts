@@ -31,19 +31,19 @@ describe("settings of containerd", () => {
     });
 
     const refused: { title: string; given: string; expected: RegExp }[] = [
-        { title: "what is not TOML", given: "[debug]\nlevel = debug", expected: /^invalid TOML, line 2: Expected/ },
+        { title: "invalid TOML", given: "[debug]\nlevel = debug", expected: /^invalid TOML, line 2: Expected/ },
         {
-            title: "a key that there is not",
+            title: "an unknown key",
             given: "oom = 1",
             expected: /^oom is not a key of containerd [\d.]+; see the containerd doc/,
         },
         {
-            title: "a plugin that there is not",
+            title: "an unknown plugin",
             given: '[plugins."io.containerd.cri.v1.runtimes"]\nenable_selinux = true',
             expected: /runtimes is not a plugin of containerd [\d.]+; did you mean io\.containerd\.cri\.v1\.runtime\?$/,
         },
         {
-            title: "a key twice",
+            title: "a duplicate key",
             given: "temp = '/a'\ntemp = '/b'",
             expected: /^invalid TOML, line 2: Cannot redefine/,
         },
@@ -53,13 +53,13 @@ describe("settings of containerd", () => {
             expected: /^version is always 3 and is set automatically; leave it out$/,
         },
         {
-            title: "mirrors, which have a key of their own",
+            title: "mirrors, which belong in registryMirrors",
             given: `[plugins."io.containerd.cri.v1.images".registry]\nconfig_path = "/etc/certs.d"`,
             expected:
                 /^plugins\.io\.containerd\.cri\.v1\.images\.registry is controlled by the key registryMirrors; set that key instead$/,
         },
         {
-            title: "another cgroup driver than the kubelet's",
+            title: "a cgroup driver that differs from the kubelet's",
             given: nvidia.replaceAll("nvidia", "runc").replace("true", "false"),
             expected: /runtimes\.runc\.options\.SystemdCgroup is set automatically to match the kubelet; leave it out$/,
         },

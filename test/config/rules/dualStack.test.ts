@@ -73,12 +73,22 @@ describe("dual stack", () => {
 
     const single = { podSubnet: "", serviceSubnet: "" };
     for (const [title, before, after, expected] of [
-        ["is not turned on later", single, {}, /^podSubnet: .* turned on later, because .*$/],
-        ["is not turned off later", {}, single, /^podSubnet: .* turned off later.*$/],
-        ["keeps its ranges", {}, pods("fd00:1::/56"), /addresses of running pods/],
-        ["keeps a running node's address", onHosts("fd00::21"), onHosts("fd00::22"), /worker-1 to the "replace" list$/],
-        ["takes another spelling of it", onHosts("fd00::21"), onHosts("FD00:0::21"), /^$/],
-        ["takes a new machine's address", onHosts("fd00::21"), onHosts("fd00::22", { address: "10.0.0.99" }), /^$/],
+        ["cannot be turned on later", single, {}, /^podSubnet: .* turned on later, because .*$/],
+        ["cannot be turned off later", {}, single, /^podSubnet: .* turned off later.*$/],
+        ["refuses a change of its CIDRs", {}, pods("fd00:1::/56"), /addresses of running pods/],
+        [
+            "refuses a change of a running node's IPv6 address",
+            onHosts("fd00::21"),
+            onHosts("fd00::22"),
+            /worker-1 to the "replace" list$/,
+        ],
+        ["accepts another spelling of the same IPv6 address", onHosts("fd00::21"), onHosts("FD00:0::21"), /^$/],
+        [
+            "accepts a new IPv6 address for a new machine",
+            onHosts("fd00::21"),
+            onHosts("fd00::22", { address: "10.0.0.99" }),
+            /^$/,
+        ],
     ] as const) {
         it(title, () => {
             assert.match(validateUpdate(factsOf(before), factsOf(after)).join("\n"), expected);

@@ -21,14 +21,14 @@ describe("external etcd", () => {
             expected: ["etcdNodes: 2 is not a supported number of members; use 1, 3 or 5"],
         },
         {
-            title: "it is to be patched as a static pod",
+            title: "a static pod patch targets it",
             given: { etcd: "external", patches: { "etcd+merge.yaml": "spec: {priority: 1}" } },
             expected: [
                 "patches: etcd+merge.yaml patches a static pod, but external etcd does not run as one; use etcdExtraArgs",
             ],
         },
         {
-            title: "a member is to be taken out",
+            title: "withoutNodes names a member",
             given: { etcd: "external", withoutNodes: ["etcd-2"] },
             expected: [
                 'withoutNodes: "etcd-2" is not a node of this cluster; ' +
@@ -36,14 +36,14 @@ describe("external etcd", () => {
             ],
         },
         {
-            title: "a member is to be replaced that it does not have",
+            title: "replace names an unknown member",
             given: { etcd: "external", replace: ["etcd-4"] },
             expected: [
                 'replace: "etcd-4" is not a node of this cluster; the cluster has etcd-1 to etcd-3; remove etcd-4 from the list',
             ],
         },
         {
-            title: "etcd is where it cannot be",
+            title: "the topology is unknown",
             given: { etcd: "elsewhere" },
             expected: ['etcd: "elsewhere" is not known; use stacked or external'],
         },

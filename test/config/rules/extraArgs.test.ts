@@ -9,7 +9,7 @@ describe("extra flags", () => {
             expected: ["schedulerExtraArgs: --v starts with a dash; write v"],
         },
         {
-            title: "a flag holds the cluster together",
+            title: "a flag overrides a value that the cluster depends on",
             given: {
                 apiServerExtraArgs: { "etcd-servers": "https://x" },
                 schedulerExtraArgs: { "leader-elect": false },
@@ -20,7 +20,7 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "a flag would lose the cluster",
+            title: "a flag would endanger the cluster's data or availability",
             given: {
                 apiServerExtraArgs: { "etcd-prefix": "/other", "bind-address": "10.0.0.11" },
                 etcdExtraArgs: {
@@ -51,7 +51,7 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "a static pod would not see a file",
+            title: "a file is not mounted in the static pod",
             given: {
                 apiServerExtraArgs: { "audit-policy-file": "/etc/kubernetes/audit.yaml" },
                 schedulerExtraArgs: { config: "/etc/kubernetes/pki/scheduler.yaml" },
@@ -65,7 +65,7 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "one of several files is not seen",
+            title: "one of several files is not mounted",
             given: {
                 apiServerExtraArgs: {
                     "tls-sni-cert-key": [
@@ -98,7 +98,7 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "a flag excludes files that kubeadm gives",
+            title: "a flag conflicts with file flags that kubeadm sets",
             given: {
                 apiServerExtraArgs: { "service-account-signing-endpoint": "/run/signer.sock" },
                 controllerManagerExtraArgs: {
@@ -116,7 +116,7 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "a file is beside what a static pod sees",
+            title: "a path leaves the mounted folder through ..",
             given: { apiServerExtraArgs: { "encryption-provider-config": "/etc/kubernetes/pki/../encryption.yaml" } },
             expected: [
                 "apiServerExtraArgs: encryption-provider-config: kube-apiserver cannot access the host path /etc/kubernetes/encryption.yaml, " +
@@ -124,7 +124,7 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "everyone may do everything",
+            title: "authorization-mode allows every request",
             given: { apiServerExtraArgs: { "authorization-mode": ["Node,RBAC", "AlwaysAllow"] } },
             expected: [
                 'apiServerExtraArgs: authorization-mode: "Node,RBAC,AlwaysAllow" allows every request; ' +
@@ -132,7 +132,7 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "nodes may do nothing",
+            title: "authorization-mode lacks Node",
             given: { apiServerExtraArgs: { "authorization-mode": "RBAC,Webhook" } },
             expected: [
                 'apiServerExtraArgs: authorization-mode: "RBAC,Webhook" lacks Node or RBAC, ' +
@@ -140,14 +140,14 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "a flag is a key of its own",
+            title: "a flag has a dedicated config key",
             given: { controllerManagerExtraArgs: { "cluster-cidr": "10.0.0.0/16" } },
             expected: [
                 "controllerManagerExtraArgs: cluster-cidr is controlled by the key podSubnet; set that key instead",
             ],
         },
         {
-            title: "a flag is gone",
+            title: "a flag has been removed",
             given: {
                 apiServerExtraArgs: { "cloud-provider": "external" },
                 etcdExtraArgs: { "experimental-compaction-batch-limit": 100 },
@@ -164,28 +164,28 @@ describe("extra flags", () => {
             expected: ["apiServerExtraArgs: service-account-issuer has an empty list; give a value, or leave it out"],
         },
         {
-            title: "a lease is shorter than the renewal",
+            title: "the lease duration does not exceed the renew deadline",
             given: { schedulerExtraArgs: { "leader-elect-lease-duration": "10s" } },
             expected: [
                 "schedulerExtraArgs: leader-elect-lease-duration 10s must be longer than leader-elect-renew-deadline 10s",
             ],
         },
         {
-            title: "a renewal has no time for a second attempt",
+            title: "the renew deadline leaves no time for a retry",
             given: { schedulerExtraArgs: { "leader-elect-retry-period": "8500ms" } },
             expected: [
                 "schedulerExtraArgs: leader-elect-renew-deadline 10s must be longer than 1.2 times leader-elect-retry-period 8500ms",
             ],
         },
         {
-            title: "a lease is far too short for a renewal",
+            title: "a lease duration in microseconds is shorter than the renew deadline",
             given: { controllerManagerExtraArgs: { "leader-elect-lease-duration": "5000000us" } },
             expected: [
                 "controllerManagerExtraArgs: leader-elect-lease-duration 5000000us must be longer than leader-elect-renew-deadline 10s",
             ],
         },
         {
-            title: "a time of leader election has no unit",
+            title: "a leader election duration has no unit",
             given: { schedulerExtraArgs: { "leader-elect-retry-period": 2 } },
             expected: [
                 'schedulerExtraArgs: leader-elect-retry-period: "2" is not a duration; use a value such as 30s or 1h30m',
@@ -204,14 +204,14 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "a flag came later",
+            title: "a flag is newer than the cluster's version",
             given: { kubernetesVersion: "1.36.4", controllerManagerExtraArgs: { "concurrent-disruption-syncs": "5" } },
             expected: [
                 "controllerManagerExtraArgs: concurrent-disruption-syncs needs Kubernetes 1.37, and this cluster has 1.36.4",
             ],
         },
         {
-            title: "a flag is gone since the cluster's version",
+            title: "a flag was removed in the cluster's version",
             given: { controllerManagerExtraArgs: { "concurrent-service-syncs": "1" } },
             expected: [
                 "controllerManagerExtraArgs: concurrent-service-syncs was removed in Kubernetes 1.37; " +
@@ -233,7 +233,7 @@ describe("extra flags", () => {
             ].map((flag) => `${flag} contains a line break or another control character; remove it`),
         },
         {
-            title: "a plugin that the cluster's safety rests on is left out",
+            title: "a required admission plugin is disabled",
             given: {
                 apiServerExtraArgs: {
                     "enable-admission-plugins": "AlwaysPullImages,EventRateLimit",
@@ -248,7 +248,7 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "the API server would not know its kubelets",
+            title: "the API server could not verify kubelet certificates",
             given: {
                 apiServerExtraArgs: { "kubelet-certificate-authority": "/etc/kubernetes/pki/ca.crt" },
                 patches: { "kubeletconfiguration.yaml": "tlsCertFile: /etc/own.crt" },
@@ -279,7 +279,7 @@ describe("extra flags", () => {
             ],
         })),
         {
-            title: "a component's health would be asked elsewhere",
+            title: "a flag would break a component's health check",
             given: {
                 controllerManagerExtraArgs: { "secure-port": "0", "bind-address": "10.0.0.5" },
                 schedulerExtraArgs: { "secure-port": "10260", "bind-address": "localhost" },
@@ -298,7 +298,7 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "etcd would soon be full",
+            title: "etcd's quota is too small",
             given: { etcdExtraArgs: { "quota-backend-bytes": "8" } },
             expected: [
                 "etcdExtraArgs: quota-backend-bytes: 8 bytes is too small: a full etcd rejects writes; " +
@@ -306,7 +306,7 @@ describe("extra flags", () => {
             ],
         },
         {
-            title: "a value is of another kind",
+            title: "a value has the wrong type",
             given: {
                 apiServerExtraArgs: {
                     "max-requests-inflight": "many",
@@ -342,7 +342,7 @@ describe("extra flags", () => {
             given: { kubernetesVersion: "1.36.4", etcdExtraArgs: { "experimental-compaction-batch-limit": "100" } },
         },
         {
-            title: "values are of the kinds that the flags take",
+            title: "values have the right types",
             given: {
                 kubernetesVersion: "1.36.4",
                 apiServerExtraArgs: {
@@ -366,7 +366,7 @@ describe("extra flags", () => {
             },
         },
         {
-            title: "a static pod sees the files",
+            title: "the files are mounted in the static pod",
             given: {
                 apiServerExtraArgs: {
                     "audit-log-path": "-",
@@ -378,18 +378,18 @@ describe("extra flags", () => {
             },
         },
         {
-            title: "etcd is no static pod",
+            title: "they name a host file for external etcd",
             given: { etcd: "external", etcdExtraArgs: { "client-crl-file": "/etc/etcd/crl.pem" } },
         },
         {
-            title: "a volume shows the files of the controller manager",
+            title: "an extra volume mounts the controller manager's files",
             given: {
                 controllerManagerExtraArgs: { "tls-sni-cert-key": "/srv/a.crt,/srv/a.key" },
                 extraVolumes: { controllerManager: [{ name: "srv", hostPath: "/srv", mountPath: "/srv" }] },
             },
         },
         {
-            title: "a patch lets a static pod see the files",
+            title: "a patch mounts the files in the static pod",
             given: {
                 apiServerExtraArgs: { "audit-policy-file": "/etc/kubernetes/audit/policy.yaml" },
                 patches: {
@@ -399,7 +399,7 @@ describe("extra flags", () => {
             },
         },
         {
-            title: "all of leader election is slower",
+            title: "all leader election durations are increased together",
             given: {
                 controllerManagerExtraArgs: {
                     "leader-elect-lease-duration": "1m",

@@ -4,12 +4,12 @@ import { problemsOf } from "../../support/configOf";
 describe("fields of the kubelet and of kube-proxy", () => {
     const refused: { title: string; given: Record<string, unknown>; expected: string[] }[] = [
         {
-            title: "one of the kubelet is a key of its own",
+            title: "a kubelet field has a dedicated config key",
             given: { kubelet: { clusterDomain: "x", maxPods: 50 } },
             expected: ["kubelet: clusterDomain is controlled by the key dnsDomain; set that key instead"],
         },
         {
-            title: "one would keep nodes from the cluster, or the cluster from nodes",
+            title: "a field would break node registration or access to kubelets",
             given: {
                 kubelet: {
                     serverTLSBootstrap: true,
@@ -34,7 +34,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             ],
         },
         {
-            title: "the kubelet does not know a word",
+            title: "a kubelet field has an unknown enum value",
             given: {
                 kubelet: {
                     cpuManagerPolicy: "Static",
@@ -54,7 +54,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             ],
         },
         {
-            title: "a field of a field has a word that the kubelet does not know",
+            title: "a nested kubelet field has an unknown enum value",
             given: { kubelet: { memorySwap: { swapBehavior: "UnlimitedSwap" }, logging: { format: "xml" } } },
             expected: [
                 'kubelet: memorySwap.swapBehavior: "UnlimitedSwap" is not known; use NoSwap or LimitedSwap',
@@ -62,7 +62,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             ],
         },
         {
-            title: "nodes would not stay in the cluster, or stand open",
+            title: "they disable certificate rotation or authorization",
             given: {
                 kubelet: { rotateCertificates: false, enableServer: true, authorization: { mode: "AlwaysAllow" } },
             },
@@ -73,7 +73,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             ],
         },
         {
-            title: "images would be kept that are to be deleted",
+            title: "the image GC thresholds are in the wrong order",
             given: {
                 kubelet: { imageGCHighThresholdPercent: 70 },
                 workerPools: {
@@ -87,7 +87,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             ],
         },
         {
-            title: "one of kube-proxy is a key of its own",
+            title: "a kube-proxy field has a dedicated config key",
             given: { kubeProxy: { mode: "iptables", clusterCIDR: "10.0.0.0/16", metricsBindAddress: "0.0.0.0:10249" } },
             expected: [
                 "kubeProxy: mode is controlled by the key kubeProxyMode; set that key instead",
@@ -95,7 +95,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             ],
         },
         {
-            title: "Services would be left to a pod network that does not have them",
+            title: "kube-proxy is disabled and the pod network does not implement Services",
             given: { kubeProxyMode: "none" },
             expected: [
                 "kubeProxyMode: none requires a pod network that implements Services, and flannel does not; " +
@@ -103,12 +103,12 @@ describe("fields of the kubelet and of kube-proxy", () => {
             ],
         },
         {
-            title: "a field of a field of kube-proxy is kubeadm's",
+            title: "a nested kube-proxy field is set by kubeadm",
             given: { kubeProxy: { clientConnection: { kubeconfig: "/root/config", qps: 50 } } },
             expected: ["kubeProxy: clientConnection.kubeconfig is set by kubeadm; leave it out"],
         },
         {
-            title: "one of kube-proxy cannot be the same on all nodes",
+            title: "a kube-proxy field must differ between nodes",
             given: { kubeProxy: { bindAddress: "10.0.0.11", hostnameOverride: "worker-1" } },
             expected: [
                 "kubeProxy: bindAddress would give all nodes the same address; leave it out",
@@ -125,7 +125,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             ],
         },
         {
-            title: "a name is unlike all others",
+            title: "a name resembles no known field",
             given: { kubelet: { colour: "blue", memorySwap: { size: "1Gi" } } },
             expected: [
                 "kubelet: colour is not a field of the KubeletConfiguration; see the Kubernetes configuration reference",
@@ -133,7 +133,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
             ],
         },
         {
-            title: "a value is of another kind",
+            title: "a value has the wrong type",
             given: {
                 kubelet: {
                     maxPods: "fifty",
@@ -166,12 +166,12 @@ describe("fields of the kubelet and of kube-proxy", () => {
             ],
         },
         {
-            title: "a number is larger than any that the kubelet reads",
+            title: "a number has too many digits",
             given: { kubelet: { podPidsLimit: 1e20 } },
             expected: ['kubelet: podPidsLimit: "100000000000000000000" is not a whole number of at most 15 digits'],
         },
         {
-            title: "a number is less than the kubelet takes",
+            title: "a number is below the kubelet's minimum",
             given: {
                 kubelet: { maxPods: -5, nodeStatusMaxImages: -2 },
                 workerPools: { gpu: { count: 1, kubelet: { containerLogMaxFiles: 1 } } },
@@ -183,19 +183,19 @@ describe("fields of the kubelet and of kube-proxy", () => {
             ],
         },
         {
-            title: "a value stands where fields should be",
+            title: "a scalar is given for a map",
             given: { kubelet: { authentication: { x509: "/etc/ca.pem" } } },
             expected: ['kubelet: authentication.x509: "/etc/ca.pem" is not a map; its fields are clientCAFile'],
         },
         {
-            title: "one of a pool is misspelt",
+            title: "a pool's field is misspelt",
             given: { workerPools: { gpu: { count: 1, kubelet: { maxpods: 50 } } } },
             expected: [
                 "workerPools: gpu: kubelet: maxpods is not a field of the KubeletConfiguration; did you mean maxPods?",
             ],
         },
         {
-            title: "one is newer than the cluster",
+            title: "a field is newer than the cluster's version",
             given: { kubernetesVersion: "1.36.4", kubelet: { defaultPodSysctls: {}, memoryReservationPolicy: "None" } },
             expected: ["kubelet: defaultPodSysctls needs Kubernetes 1.37, and this cluster has 1.36.4"],
         },

@@ -20,24 +20,24 @@ describe("HAProxy settings", () => {
 
     const refused: { title: string; given: Record<string, string>; expected: string }[] = [
         {
-            title: "a place that there is not",
+            title: "an unknown key",
             given: { default: "timeout client 1h" },
             expected:
                 'haproxy: "default" is not known; the valid sections are global, defaults, frontend, backend, sections',
         },
         {
-            title: "a line that ends its section",
+            title: "a line that starts a new section",
             given: { defaults: "timeout client 1h\n\nfrontend metrics" },
             expected: 'haproxy: defaults: "frontend metrics" is a section header; move it to haproxy.sections',
         },
         {
-            title: "lines in no section",
+            title: "lines outside any section",
             given: { sections: "# metrics\nmode http\nfrontend metrics" },
             expected:
                 'haproxy: sections: "mode http" is outside any section; begin with a section header, for example frontend metrics',
         },
         {
-            title: "a section of the program",
+            title: "a section name that the program uses",
             given: { sections: "backend control-planes\n    balance first" },
             expected:
                 "haproxy: sections: backend control-planes is already in the generated haproxy.cfg; use another name",
@@ -60,7 +60,7 @@ describe("HAProxy settings", () => {
             },
         },
         {
-            title: "in front of machines with an endpoint of their own",
+            title: "on existing machines with their own endpoint",
             platform: {
                 platform: "hosts",
                 controlPlaneNodes: 1,

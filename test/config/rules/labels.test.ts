@@ -12,7 +12,7 @@ describe("labels and taints", () => {
             ],
         },
         {
-            title: "a label is the kubelet's or the program's",
+            title: "a label is reserved for the kubelet or the program",
             given: {
                 workerLabels: { "kubernetes.io/os": "windows", "pulumi-kubeadm/pool": "gpu" },
                 controlPlaneLabels: { "kubernetes.io/hostname": "x" },
@@ -32,7 +32,7 @@ describe("labels and taints", () => {
             ],
         },
         {
-            title: "a worker is to look like a control plane",
+            title: "a worker has the control plane role label",
             given: { workerLabels: { "node-role.kubernetes.io/control-plane": "" } },
             expected: [
                 "workerLabels: node-role.kubernetes.io/control-plane would make a worker look like a control plane; " +
@@ -67,7 +67,7 @@ describe("labels and taints", () => {
             ],
         },
         {
-            title: "a node is none of the cluster's",
+            title: "they are set for an unknown node",
             given: { controlPlaneNodes: 1, nodes: { "worker-9": {} } },
             expected: [
                 'nodes: "worker-9" is not a node of this cluster; the cluster has control-plane-1 and worker-1 to worker-2',

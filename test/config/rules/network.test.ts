@@ -11,7 +11,7 @@ describe("the network", () => {
             expected: ['podSubnet: "10.244.1.0/16" has host bits set; write 10.244.0.0/16'],
         },
         {
-            title: "policies are to be enforced in a pod network of the user's own",
+            title: "networkPolicies is enforced with cni: none",
             given: { cni: "none", networkPolicies: "enforced" },
             expected: [
                 'networkPolicies: enforced cannot be combined with "cni: none", which leaves NetworkPolicies to your own pod network; set "networkPolicies: none"',
@@ -42,21 +42,21 @@ describe("the network", () => {
             ],
         },
         {
-            title: "the pod subnet has too few parts",
+            title: "the pod subnet has too few node CIDRs",
             given: { podSubnet: "10.244.0.0/22" },
             expected: [
                 "podSubnet: 10.244.0.0/22 has room for 4 nodes with a /24 each, but the cluster needs 5; use a /21 or a shorter prefix",
             ],
         },
         {
-            title: "the pod subnet is smaller than one part",
+            title: "the pod subnet is smaller than one node CIDR",
             given: { podSubnet: "10.244.0.0/25" },
             expected: [
                 "podSubnet: 10.244.0.0/25 has room for 0 nodes with a /24 each, but the cluster needs 5; use a /21 or a shorter prefix",
             ],
         },
         {
-            title: "the pod subnet has too few parts for a pool at its largest, and while it is renewed",
+            title: "the pod subnet has too few node CIDRs for an instance refresh of a pool at its maximum",
             given: {
                 ...aws,
                 workerPools: { batch: { autoscaling: { min: 0, max: 220 }, maxUnavailable: "25%" } },
@@ -67,7 +67,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "the pod subnet has too few parts while nodes are replaced",
+            title: "the pod subnet has too few node CIDRs while nodes are replaced",
             given: { ...aws, workerNodes: 252, replace: ["worker-1", "worker-2"] },
             expected: [
                 "podSubnet: 10.244.0.0/16 has room for 256 nodes with a /24 each, but the cluster needs 257, " +
@@ -75,7 +75,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "the pod subnet has too few parts of the size for IPv4",
+            title: "the pod subnet has too few node CIDRs of the IPv4 mask size",
             given: {
                 workerNodes: 20,
                 controllerManagerExtraArgs: { "node-cidr-mask-size-ipv4": 20 },
@@ -85,7 +85,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "the last of several sizes of a part is too large",
+            title: "the last of several mask sizes yields too few node CIDRs",
             given: {
                 podSubnet: "10.244.0.0/22",
                 controllerManagerExtraArgs: { "node-cidr-mask-size": ["26", "24"] },
@@ -95,7 +95,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "a part is no part of the pod subnet",
+            title: "the node CIDR is larger than the pod subnet",
             given: { podSubnet: "10.244.0.0/20", controllerManagerExtraArgs: { "node-cidr-mask-size": 19 } },
             expected: [
                 'controllerManagerExtraArgs: node-cidr-mask-size: "19" is not a valid node mask size for podSubnet 10.244.0.0/20; ' +
@@ -103,7 +103,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "a part has no size of IPv4",
+            title: "the node mask size is invalid for IPv4",
             given: { kubelet: { maxPods: 500 }, controllerManagerExtraArgs: { "node-cidr-mask-size-ipv4": "99" } },
             expected: [
                 'controllerManagerExtraArgs: node-cidr-mask-size-ipv4: "99" is not a valid node mask size for podSubnet 10.244.0.0/16; ' +
@@ -111,7 +111,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "neither the pod subnet nor a part of it has a size",
+            title: "both the pod subnet and the node mask size are invalid",
             given: { podSubnet: "10.244.0.0", controllerManagerExtraArgs: { "node-cidr-mask-size": 0 } },
             expected: [
                 'podSubnet: "10.244.0.0" is not an IPv4 CIDR; for example 10.244.0.0/16',
@@ -120,7 +120,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "a part has two sizes, and one of IPv6",
+            title: "the generic, IPv4 and IPv6 mask sizes are all set",
             given: {
                 controllerManagerExtraArgs: {
                     "node-cidr-mask-size": 24,
@@ -136,7 +136,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "a part has a size that kubeadm would have to know",
+            title: "a small pod subnet relies on a mask size flag that kubeadm ignores",
             given: {
                 podSubnet: "10.244.0.0/25",
                 controllerManagerExtraArgs: { "node-cidr-mask-size": 28 },
@@ -147,7 +147,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "a node has more pods than addresses for them",
+            title: "maxPods exceeds the addresses of a node CIDR",
             given: { kubelet: { maxPods: 256 }, workerPools: { gpu: { count: 1, kubelet: { maxPods: 500 } } } },
             expected: [
                 "kubelet: maxPods: 256 exceeds the IP capacity of each node's /24 pod CIDR; " +
@@ -157,7 +157,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "a node has more pods than addresses of the part for IPv4",
+            title: "maxPods exceeds the addresses of the IPv4 mask size",
             given: { kubelet: { maxPods: 64 }, controllerManagerExtraArgs: { "node-cidr-mask-size-ipv4": "26" } },
             expected: [
                 "kubelet: maxPods: 64 exceeds the IP capacity of each node's /26 pod CIDR; " +
@@ -165,7 +165,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "the pod subnet has more parts than Kubernetes can count",
+            title: "the pod subnet has more node CIDRs than Kubernetes supports",
             given: {
                 podSubnet: "10.0.0.0/8",
                 controllerManagerExtraArgs: { "node-cidr-mask-size": 25 },
@@ -196,7 +196,7 @@ describe("the network", () => {
             ],
         },
         {
-            title: "the endpoint lies among the Services",
+            title: "the endpoint is inside the service subnet",
             given: { controlPlaneEndpoint: "10.96.0.1" },
             expected: [
                 "controlPlaneEndpoint: 10.96.0.1 lies in serviceSubnet 10.96.0.0/12; use an address outside that subnet",
@@ -214,30 +214,33 @@ describe("the network", () => {
         { title: "every address of the machines' subnet is used", given: { workerNodes: 150 } },
         { title: "the machines' subnet is a /16", given: { workerNodes: 200, localSubnet: "172.30.0.0/16" } },
         {
-            title: "parts of the pod subnet are smaller",
+            title: "node-cidr-mask-size yields enough node CIDRs",
             given: { podSubnet: "10.244.0.0/23", controllerManagerExtraArgs: { "node-cidr-mask-size": "26" } },
         },
         {
-            title: "parts of the pod subnet are smaller by the flag for IPv4",
+            title: "node-cidr-mask-size-ipv4 yields enough node CIDRs",
             given: { podSubnet: "10.244.0.0/22", controllerManagerExtraArgs: { "node-cidr-mask-size-ipv4": "26" } },
         },
         {
-            title: "the last of several sizes of a part is small",
+            title: "the last of several mask sizes yields enough node CIDRs",
             given: { podSubnet: "10.244.0.0/22", controllerManagerExtraArgs: { "node-cidr-mask-size": ["24", "26"] } },
         },
         {
-            title: "the pod subnet is smaller than a usual part, and kubeadm knows the size of one",
+            title: "the pod subnet is smaller than a /24 and node-cidr-mask-size-ipv4 is set",
             given: { podSubnet: "10.244.0.0/25", controllerManagerExtraArgs: { "node-cidr-mask-size-ipv4": "28" } },
         },
         {
-            title: "the pod subnet has a part for each node, and for each that is replaced",
+            title: "the pod subnet has a CIDR for each node and each replacement",
             given: { ...aws, workerNodes: 252, replace: ["worker-1"] },
         },
         {
-            title: "parts of the pod subnet have addresses for more pods",
+            title: "node CIDRs are large enough for a higher maxPods",
             given: { kubelet: { maxPods: 500 }, controllerManagerExtraArgs: { "node-cidr-mask-size": "23" } },
         },
-        { title: "addresses of pods are another CNI's", given: { kubelet: { maxPods: 500 }, cni: "none" } },
+        {
+            title: "maxPods is high and the user's CNI assigns pod addresses",
+            given: { kubelet: { maxPods: 500 }, cni: "none" },
+        },
     ];
 
     for (const { title, given } of accepted) {

@@ -4,7 +4,7 @@ import { problemsOf } from "../../support/configOf";
 describe("patches", () => {
     const refused: { title: string; given: Record<string, unknown>; expected: string[] }[] = [
         {
-            title: "kubeadm would not see a patch",
+            title: "a file name has an unknown target",
             given: { patches: { "apiserver.yaml": "spec: {}" } },
             expected: [
                 'patches: "apiserver.yaml" must be named target[suffix][+strategic|+merge|+json].yaml or .json, for example ' +
@@ -13,7 +13,7 @@ describe("patches", () => {
             ],
         },
         {
-            title: "a patch does nothing",
+            title: "a patch is empty",
             given: { patches: { "etcd0.yaml": "# later" } },
             expected: [
                 "patches: etcd0.yaml has no fields to patch; provide a map of fields, " +
@@ -21,7 +21,7 @@ describe("patches", () => {
             ],
         },
         {
-            title: "a list of operations is named as a map of fields",
+            title: "a JSON patch is named as a merge patch",
             given: { patches: { "etcd0+merge.yaml": "[{op: remove, path: /spec/priority}]" } },
             expected: [
                 "patches: etcd0+merge.yaml has no fields to patch; provide a map of fields, " +

@@ -9,7 +9,7 @@ describe("registryLogins", () => {
         { title: "as JSON", given: JSON.stringify(logins), expected: logins },
         { title: "as a map", given: logins, expected: logins },
         {
-            title: "as a file of YAML, with a password that is a number and a host with capitals",
+            title: "as YAML text, with a numeric password and a mixed-case host",
             given: "Harbor.example.com:5000:\n  username: me\n  password: 0123\n",
             expected: { "harbor.example.com:5000": { username: "me", password: "0123" } },
         },
@@ -25,19 +25,19 @@ describe("registryLogins", () => {
     });
 
     const refused: { title: string; given: unknown; expected: string }[] = [
-        { title: "a word", given: "secret", expected: `expected a map; for example ${example}` },
+        { title: "a plain string", given: "secret", expected: `expected a map; for example ${example}` },
         {
-            title: "a login in one word",
+            title: "a login given as user:password",
             given: { "harbor.example.com": "me:secret" },
             expected: `harbor.example.com: expected exactly the fields username and password; for example ${example}`,
         },
         {
-            title: "a field with a typing error",
+            title: "a misspelt field",
             given: { "harbor.example.com": { username: "me", passwort: "secret" } },
             expected: `harbor.example.com: expected exactly the fields username and password; for example ${example}`,
         },
         {
-            title: "a URL for a host",
+            title: "a URL instead of a host",
             given: { "https://harbor.example.com": { username: "me", password: "secret" } },
             expected: '"https://harbor.example.com" is not a host; for example harbor.example.com',
         },

@@ -19,7 +19,7 @@ describe("registryMirrors", () => {
     const example = "use one without credentials, for example https://mirror.example.com";
     const refused: { title: string; given: unknown; expected: string }[] = [
         {
-            title: "a repository in the place of a registry",
+            title: "a repository instead of a registry",
             given: { "docker.io/library": ["https://mirror.example.com"] },
             expected:
                 'registryMirrors: "docker.io/library" is not a registry; use a host (such as docker.io) or _default',
@@ -35,27 +35,27 @@ describe("registryMirrors", () => {
             expected: `registryMirrors: docker.io: "mirror.example.com" is not a valid mirror URL; ${example}`,
         },
         {
-            title: "a login, which everybody could read, without a word of it",
+            title: "a URL with credentials, without showing them",
             given: { "docker.io": ["https://me:secret@mirror.example.com"] },
             expected: `registryMirrors: docker.io: "https://…@mirror.example.com" is not a valid mirror URL; ${example}`,
         },
         {
-            title: "what would end the text of a file",
+            title: "a URL with a double quote",
             given: { "docker.io": ['https://mirror.example.com/"'] },
             expected: `registryMirrors: docker.io: "https://mirror.example.com/"" is not a valid mirror URL; ${example}`,
         },
         {
-            title: "a port that is none",
+            title: "an invalid port",
             given: { "docker.io": ["https://mirror.example.com:99999"] },
             expected: `registryMirrors: docker.io: "https://mirror.example.com:99999" is not a valid mirror URL; ${example}`,
         },
         {
-            title: "an address that is none",
+            title: "an invalid IP address",
             given: { "docker.io": ["https://10.0.0.256"] },
             expected: `registryMirrors: docker.io: "https://10.0.0.256" is not a valid mirror URL; ${example}`,
         },
         {
-            title: "a mirror twice, which would be a table twice",
+            title: "a duplicate mirror, which would be a duplicate TOML table",
             given: { "docker.io": ["https://mirror.example.com", "http://10.0.0.9", "https://mirror.example.com"] },
             expected:
                 "registryMirrors: docker.io: https://mirror.example.com is given more than once; remove the duplicate",

@@ -20,7 +20,7 @@ describe("renewCertificatesBefore", () => {
     ];
 
     for (const { days, problems } of bounds) {
-        it(`of ${String(days)} days is ${problems.length === 0 ? "taken" : "refused"}`, () => {
+        it(`of ${String(days)} days is ${problems.length === 0 ? "accepted" : "refused"}`, () => {
             assert.deepEqual(problemsOf({ renewCertificatesBefore: days }), problems);
         });
     }

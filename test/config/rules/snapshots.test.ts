@@ -6,10 +6,10 @@ import { key, login, toS3 } from "../../support/s3";
 
 describe("etcdSnapshots", () => {
     const read: { title: string; given: unknown; expected: unknown }[] = [
-        { title: "every 6h, keep 28 by default", given: {}, expected: { every: "6h", keep: 28 } },
-        { title: "another interval", given: { every: "30m" }, expected: { every: "30m", keep: 28 } },
-        { title: "another number", given: { keep: 7 }, expected: { every: "6h", keep: 7 } },
-        { title: "none", given: { every: "never" }, expected: { every: "never", keep: 28 } },
+        { title: "left at its defaults: every 6h, keep 28", given: {}, expected: { every: "6h", keep: 28 } },
+        { title: "given another interval", given: { every: "30m" }, expected: { every: "30m", keep: 28 } },
+        { title: "given another retention count", given: { keep: 7 }, expected: { every: "6h", keep: 7 } },
+        { title: "disabled", given: { every: "never" }, expected: { every: "never", keep: 28 } },
     ];
 
     read.forEach(({ title, given, expected }) => {
@@ -21,23 +21,23 @@ describe("etcdSnapshots", () => {
     const all = "5m, 10m, 15m, 20m, 30m, 1h, 2h, 3h, 4h, 6h, 8h, 12h, 24h or never";
     const refused: { title: string; given: unknown; expected: string }[] = [
         {
-            title: "an interval that does not divide a day",
+            title: "given an interval that does not divide a day",
             given: { every: "5h" },
             expected: `etcdSnapshots: every "5h" is not known; use ${all}`,
         },
         {
-            title: "the keeping of none",
+            title: "set to keep 0 snapshots",
             given: { keep: 0 },
             expected: "etcdSnapshots: keep 0 is not between 1 and 1000",
         },
         {
-            title: "another key",
+            title: "given an unknown key",
             given: { interval: "6h" },
             expected:
                 'etcdSnapshots: "interval" is not known; the valid fields are every, keep, to, endpoint, region, ca',
         },
         {
-            title: "text",
+            title: "a string",
             given: "6h",
             expected: 'etcdSnapshots: "6h" is not a map; use the form {a: b}',
         },

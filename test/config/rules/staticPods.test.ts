@@ -29,12 +29,12 @@ describe("volumes and variables of static pods", () => {
 
     const mounts: { title: string; given: unknown; expected: string }[] = [
         {
-            title: "no list",
+            title: "a value that is not a list",
             given: audit,
             expected: "extraVolumes: apiServer: " + `${JSON.stringify(audit)} is not a list; use the form [a, b]`,
         },
         {
-            title: "a field that there is not",
+            title: "an unknown field",
             given: [{ ...audit, readonly: true }],
             expected:
                 'extraVolumes: apiServer: "readonly" is not known; a volume has name, hostPath, mountPath, readOnly, pathType',
@@ -47,53 +47,53 @@ describe("volumes and variables of static pods", () => {
                 "for example {name: audit, hostPath: /etc/kubernetes/audit, mountPath: /etc/kubernetes/audit, readOnly: true}",
         },
         {
-            title: "a name that is no label",
+            title: "a name that is not a DNS label",
             given: [{ ...audit, name: "Audit" }],
             expected: 'extraVolumes: apiServer: "Audit" is not a DNS label; use a name such as audit',
         },
         {
-            title: "a volume of kubeadm's",
+            title: "a volume name that kubeadm uses",
             given: [{ ...audit, name: "k8s-certs" }],
             expected: "extraVolumes: apiServer: k8s-certs is a volume name that kubeadm uses; use another name",
         },
         {
-            title: "the place of one of kubeadm's",
+            title: "a mountPath that kubeadm uses",
             given: [{ ...audit, mountPath: "/etc/kubernetes/pki" }],
             expected:
                 "extraVolumes: apiServer: audit: kubeadm mounts /etc/kubernetes/pki itself; give another mountPath",
         },
         {
-            title: "the same place in another form",
+            title: "another spelling of a mountPath that kubeadm uses",
             given: [{ ...audit, mountPath: "/etc//kubernetes/./pki/" }],
             expected:
                 "extraVolumes: apiServer: audit: kubeadm mounts /etc//kubernetes/./pki/ itself; give another mountPath",
         },
         {
-            title: "a path on the machine that goes back up",
+            title: "a hostPath that contains ..",
             given: [{ ...audit, hostPath: "/srv/../audit" }],
             expected: 'extraVolumes: apiServer: audit: "/srv/../audit" contains a parent reference (..); write /audit',
         },
         {
-            title: "a path in the pod that goes back up",
+            title: "a mountPath that contains ..",
             given: [{ ...audit, mountPath: "/etc/kubernetes/audit/.." }],
             expected:
                 'extraVolumes: apiServer: audit: "/etc/kubernetes/audit/.." contains a parent reference (..); write /etc/kubernetes',
         },
         {
-            title: "a path from somewhere",
+            title: "a relative path",
             given: [{ ...audit, hostPath: "srv/audit" }],
             expected:
                 'extraVolumes: apiServer: audit: "srv/audit" is not an absolute path; use a path such as /etc/kubernetes/audit',
         },
         {
-            title: "a type that there is not",
+            title: "an unknown pathType",
             given: [{ ...audit, pathType: "Folder" }],
             expected:
                 'extraVolumes: apiServer: audit: pathType "Folder" is not known; ' +
                 "use DirectoryOrCreate, Directory, FileOrCreate, File, Socket, CharDevice, BlockDevice",
         },
         {
-            title: "two volumes at one place",
+            title: "two volumes with the same mountPath",
             given: [audit, { ...audit, name: "b", mountPath: "/etc/kubernetes/audit/" }],
             expected: "extraVolumes: apiServer: mountPath /etc/kubernetes/audit is given more than once",
         },

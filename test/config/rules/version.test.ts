@@ -7,7 +7,7 @@ const supported = Object.keys(kubernetesMinors).join(", ");
 describe("the Kubernetes version", () => {
     const refused: { title: string; given: Record<string, unknown>; expected: string[] }[] = [
         {
-            title: "the version is two numbers",
+            title: "it has no patch number",
             given: { kubernetesVersion: "1.37" },
             expected: [
                 `kubernetesVersion: "1.37" is not a full version (major.minor.patch); use a version such as ${defaultKubernetes}`,

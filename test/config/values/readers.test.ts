@@ -7,12 +7,12 @@ import { configOf, problemsOf } from "../../support/configOf";
 describe("values", () => {
     const refused: { title: string; given: Record<string, unknown>; expected: string[] }[] = [
         {
-            title: "a key is unknown, with the nearest one",
+            title: "a key is misspelt, with a suggestion",
             given: { workerNode: 2 },
             expected: ["unknown key workerNode; did you mean workerNodes?"],
         },
         {
-            title: "a key is like no other",
+            title: "a key resembles no known key",
             given: { zzz: 1 },
             expected: ["unknown key zzz; docs/configuration.md lists all keys"],
         },
@@ -27,7 +27,7 @@ describe("values", () => {
             expected: ['workerNodes: "-1" is not a whole number from 0 to 99999'],
         },
         {
-            title: "a boolean is a word",
+            title: "a boolean is neither true nor false",
             given: { allowCgroupV1: "yes" },
             expected: ['allowCgroupV1: "yes" is neither true nor false'],
         },
@@ -42,7 +42,7 @@ describe("values", () => {
             expected: ['workerLabels: ["a"] is not a map; use the form {a: b}'],
         },
         {
-            title: "a variable has no value",
+            title: "a map entry is null",
             given: { patches: { "etcd.yaml": null } },
             expected: ["patches: etcd.yaml: null is not text"],
         },
@@ -52,24 +52,24 @@ describe("values", () => {
             expected: ['platform: "mars" is not known; use local or hosts or aws'],
         },
         {
-            title: "kube-proxy is to use ipvs",
+            title: "kubeProxyMode is ipvs",
             given: { kubeProxyMode: "ipvs" },
             expected: ['kubeProxyMode: "ipvs" is deprecated since Kubernetes 1.35 and will be removed; use nftables'],
         },
         {
-            title: "a node has something else",
+            title: "a node has an unknown field",
             given: { nodes: { "worker-1": { taint: [] } } },
             expected: ['nodes: worker-1: "taint" is not known; a node has name, labels, taints, kubeletExtraArgs'],
         },
         {
-            title: "a label is a date to YAML",
+            title: "YAML has parsed a label value as a date",
             given: { workerLabels: { since: "2026-12-20 00:00:00 +0000 UTC" } },
             expected: [
                 "workerLabels: since: YAML parses the value as a timestamp, 2026-12-20 00:00:00 +0000 UTC; write it in quotes",
             ],
         },
         {
-            title: "several entries of a map are wrong, which no rule takes for an empty map",
+            title: "several map entries are invalid, without follow-on errors about an empty map",
             given: { workerPools: { batch: {}, gpu: { count: "x" } }, replace: ["batch-1"], podSubnet: "10.0.0.0/33" },
             expected: [
                 "workerPools: batch: count is missing; set it to the number of nodes in the pool",
@@ -77,14 +77,14 @@ describe("values", () => {
             ],
         },
         {
-            title: "a path is one that a shell would complete",
+            title: "a path needs shell expansion",
             given: { restoreFrom: "~/backups/etcd.db" },
             expected: [
                 'restoreFrom: "~/backups/etcd.db" begins with ~, which only a shell expands; write the full path',
             ],
         },
         {
-            title: "a plugin that must stay is behind a space",
+            title: "a required admission plugin is disabled in a list with spaces",
             given: { apiServerExtraArgs: { "disable-admission-plugins": "DefaultStorageClass, ServiceAccount" } },
             expected: [
                 "apiServerExtraArgs: disable-admission-plugins: ServiceAccount must stay enabled; the cluster needs NodeRestriction " +
@@ -92,12 +92,12 @@ describe("values", () => {
             ],
         },
         {
-            title: "the platform is unknown, which no rule takes for the default one",
+            title: "the platform is unknown, without follow-on errors about the default platform",
             given: { platform: "metal", controlPlaneEndpoint: "api.example.com:443" },
             expected: ['platform: "metal" is not known; use local or hosts or aws'],
         },
         {
-            title: "a plugin is gone",
+            title: "an admission plugin has been removed",
             given: { apiServerExtraArgs: { "enable-admission-plugins": "NodeRestriction,PodSecurityPolicy" } },
             expected: [
                 `apiServerExtraArgs: enable-admission-plugins: "PodSecurityPolicy" is not known to Kubernetes ${defaultKubernetes}; ` +
@@ -114,7 +114,7 @@ describe("values", () => {
 
     const meant: { title: string; typed: Record<string, string>; written: Record<string, unknown> }[] = [
         {
-            title: "an id of more digits than a number of JavaScript has",
+            title: "an id too long for a JavaScript number",
             typed: {
                 apiServerExtraArgs: '{"oidc-client-id":269428312345678901,"oidc-issuer-url":"https://id.test"}',
                 workerLabels: '{"id":12345678901234567}',
@@ -138,7 +138,7 @@ describe("values", () => {
             },
         },
         {
-            title: "flags as kubeadm has them, and a map of gates",
+            title: "flags in kubeadm's list form, and a map of feature gates",
             typed: {
                 apiServerExtraArgs:
                     '[{"name":"v","value":3},{"name":"feature-gates","value":{"AllBeta":true,"AllAlpha":false}}]',
@@ -146,7 +146,7 @@ describe("values", () => {
             written: { apiServerExtraArgs: { v: "3", "feature-gates": "AllBeta=true,AllAlpha=false" } },
         },
         {
-            title: "texts where lists are meant",
+            title: "strings instead of lists",
             typed: { certSANs: "api.example.com, 10.1.2.3", replace: "worker-1", workerTaints: "a=b:NoSchedule" },
             written: {
                 certSANs: ["api.example.com", "10.1.2.3"],
@@ -155,7 +155,7 @@ describe("values", () => {
             },
         },
         {
-            title: "taints as Kubernetes has them",
+            title: "taints in Kubernetes' object form",
             typed: { workerTaints: '[{"key":"a","value":"b","effect":"NoSchedule"},{"key":"c","effect":"NoExecute"}]' },
             written: { workerTaints: ["a=b:NoSchedule", "c:NoExecute"] },
         },

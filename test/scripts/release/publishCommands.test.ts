@@ -18,17 +18,17 @@ describe("the commands that publish a release", () => {
             expected: ["# this clone has no remote; add one with: git remote add origin URL", push, page],
         },
         {
-            title: "make a page on GitLab",
+            title: "create a release on GitLab",
             given: { remote: { name: "work", url: "https://me:token@gitlab.example.com/cluster.git" } },
             expected: ["git push work v1.2.0", "glab release create v1.2.0 a.tgz --notes-file a.md"],
         },
         {
-            title: "send a package that is not private to npm",
+            title: "publish a non-private package to npm",
             given: { isPrivate: false },
             expected: [push, page, "npm publish ./a.tgz"],
         },
         {
-            title: "mark a candidate as one on GitHub and npm",
+            title: "mark a release candidate as a prerelease on GitHub and npm",
             given: {
                 version: "1.2.0-rc.1",
                 isPrivate: false,

@@ -10,7 +10,7 @@ describe("a release", () => {
         { title: "after older ones", given: { version: "1.10.0", earlierTags: ["v1.9.0", "v0.20.0"] } },
         { title: "after its candidate", given: { earlierTags: ["v1.2.0-rc.1"] } },
         { title: "as a candidate after a beta", given: { version: "1.2.0-rc.1", earlierTags: ["v1.2.0-beta.2"] } },
-        { title: "beside tags that are no versions", given: { earlierTags: ["vendor", "r9.0.0"] } },
+        { title: "alongside tags that are not versions", given: { earlierTags: ["vendor", "r9.0.0"] } },
         { title: "again from its tag", given: { taggedCommit: "a".repeat(40), earlierTags: ["v1.2.0"] } },
     ]) {
         it(`can be made ${title}`, () => {
@@ -36,12 +36,12 @@ describe("a release", () => {
             expected: "tag: v1.2.0 is on another commit, bbbbbbb; raise the version",
         },
         {
-            title: "a higher version before it",
+            title: "an existing higher version",
             given: { earlierTags: ["v1.10.0", "v1.3.0"] },
             expected: "tag: this branch has v1.10.0 already; choose a higher version",
         },
         {
-            title: "a later candidate before it",
+            title: "an existing later release candidate",
             given: { version: "1.2.0-rc.2", earlierTags: ["v1.2.0-rc.10"] },
             expected: "tag: this branch has v1.2.0-rc.10 already; choose a higher version",
         },

@@ -244,11 +244,11 @@ printf '%s|' "$@"; exit 3`;
             message: /^there is no etcd member on worker-1\n$/,
         },
         {
-            title: "a file elsewhere",
+            title: "a file outside the snapshot folder",
             argument: "control-plane-1:/etc/shadow",
             message: /^control-plane-1:\/etc\/shadow is not a snapshot on a machine or in S3; /,
         },
-        { title: "a drill without a snapshot", argument: "--prove", message: /\nthere is no snapshot; / },
+        { title: "--prove without a snapshot", argument: "--prove", message: /\nthere is no snapshot; / },
         { title: "an unknown option", argument: "--all", message: /^error: unknown option '--all'/ },
     ];
     refusals.forEach(({ title, argument, message }) => {

@@ -9,13 +9,13 @@ describe("a request for conformance", () => {
 
     for (const [title, request, described, expected] of [
         ["two workers", {}, usual, /^taken$/],
-        ["control planes alone", {}, fixed(3, 0), /^taken$/],
-        ["a pool that scales", {}, { ...describedCluster(1, 0), autoscalingPools: ["a"] }, /^taken$/],
+        ["only control planes", {}, fixed(3, 0), /^taken$/],
+        ["an auto scaling pool", {}, { ...describedCluster(1, 0), autoscalingPools: ["a"] }, /^taken$/],
         ["one worker", {}, fixed(3, 1), /needs two schedulable nodes/],
-        ["half an upgrade", {}, { ...usual, machines }, /different versions/],
-        ["no consent", { yes: false }, usual, /add --yes/],
-        ["no spec at a time", { parallel: "0" }, usual, /--parallel is "0"; it must be/],
-        ["all specs and some", { whole: true, only: "DNS" }, usual, /cannot be combined with --only/],
+        ["an unfinished upgrade", {}, { ...usual, machines }, /different versions/],
+        ["no --yes", { yes: false }, usual, /add --yes/],
+        ["--parallel 0", { parallel: "0" }, usual, /--parallel is "0"; it must be/],
+        ["both --whole and --only", { whole: true, only: "DNS" }, usual, /cannot be combined with --only/],
     ] as const) {
         it(`is validated with ${title}`, () => {
             assert.match(

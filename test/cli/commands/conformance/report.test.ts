@@ -6,11 +6,11 @@ describe("the report of conformance", () => {
     const specs = [result("a"), result("b")];
 
     for (const [title, results, isPassed, text] of [
-        ["all that passed", specs, true, "2 of 2 specs passed, 0 failed, 0 not run"],
-        ["what has not run", [result("a"), result("other")], false, "1 of 2 specs passed, 0 failed, 1 not run"],
+        ["a run in which all specs passed", specs, true, "2 of 2 specs passed, 0 failed, 0 not run"],
+        ["specs that have not run", [result("a"), result("other")], false, "1 of 2 specs passed, 0 failed, 1 not run"],
         ["a failure", [result("a", "why\nmore")], false, "FAILED a\n    why\n0 of 2 specs passed, 1 failed, 1 not run"],
         [
-            "what passed when it was repeated",
+            "a spec that passed on a retry",
             [result("a", "why"), ...specs],
             true,
             "FAILED BEFORE a\n    why\n2 of 2 specs passed, 0 failed, 0 not run",

@@ -14,13 +14,13 @@ describe("results in Ginkgo's report", () => {
 
     for (const [title, fields, expected] of [
         ["a spec that passed", { State: "passed" }, [result(name)]],
-        ["one that failed", { State: "failed", Failure }, [result(name, "failed: why")]],
-        ["one that skipped itself", { State: "skipped", Failure }, [result(name, "skipped: why")]],
-        ["one out of focus", { State: "skipped" }, []],
-        ["one that was interrupted", { State: "interrupted", Failure }, []],
+        ["a spec that failed", { State: "failed", Failure }, [result(name, "failed: why")]],
+        ["a spec that skipped itself", { State: "skipped", Failure }, [result(name, "skipped: why")]],
+        ["a spec outside the focus", { State: "skipped" }, []],
+        ["an interrupted spec", { State: "interrupted", Failure }, []],
         ["the suite's set-up", { State: "passed", LeafNodeType: "SynchronizedBeforeSuite" }, []],
         [
-            "a serial one",
+            "a serial spec",
             { State: "passed", ContainerHierarchyTexts: null, LeafNodeText: "a [Serial]" },
             [{ ...result("a [Serial]"), isSerial: true }],
         ],

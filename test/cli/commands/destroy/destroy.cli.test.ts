@@ -203,7 +203,7 @@ describe("npm stop", () => {
 
         for (const [title, adoption, flags, env] of [
             ["with --keep-cluster", "manage", ["--keep-cluster"], {}],
-            ["if npm took that flag", "manage", [], { npm_config_keep_cluster: "true" }],
+            ["if npm consumed --keep-cluster", "manage", [], { npm_config_keep_cluster: "true" }],
             ["until an update has managed the cluster", "observe", [], {}],
             ["if the first update of an adoption failed", undefined, [], {}],
         ] as const) {

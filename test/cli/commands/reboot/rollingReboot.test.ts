@@ -60,9 +60,14 @@ describe("a rolling reboot", () => {
     const two = ["control-plane-2", "worker-1"];
 
     for (const [title, needy, named, expected] of [
-        ["nothing where nothing needs it", [], [], []],
-        ["what needs it, but no load balancer", ["worker-1", "load-balancer", "control-plane-2"], [], two],
-        ["named machines alone", ["worker-2"], ["worker-1", "control-plane-2"], two],
+        ["nothing if no machine needs a reboot", [], [], []],
+        [
+            "the machines that need it, except the load balancer",
+            ["worker-1", "load-balancer", "control-plane-2"],
+            [],
+            two,
+        ],
+        ["only the named machines", ["worker-2"], ["worker-1", "control-plane-2"], two],
         ["all", [], "all", ["control-plane-1", "control-plane-2", "control-plane-3", "worker-1", "worker-2"]],
     ] as const) {
         it(`reboots ${title}`, async () => {
@@ -80,7 +85,7 @@ describe("a rolling reboot", () => {
     for (const [title, prepare, named, expected] of [
         ["for a misspelt name", () => undefined, ["worker-1", "wroker-2"], /did you mean worker-2/],
         [
-            "beside a dead machine",
+            "while a machine is down",
             ({ dead }: FakeCluster) => dead.add("control-plane-3"),
             two,
             /control-plane-3: SSH check failed/,

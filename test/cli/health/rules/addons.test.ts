@@ -21,18 +21,18 @@ describe("the health rule for addons", () => {
             expected: ["wrong, nodes, worker-1: kube-proxy-x7k2p is not ready"],
         },
         {
-            title: "reports a pod that no node takes",
+            title: "reports an unschedulable pod",
             pod: { ...broken, node: "" },
             expected: ["wrong, cluster, cluster: kube-proxy-x7k2p cannot be scheduled"],
         },
-        { title: "does not report one that is ready", pod: { ...broken, isReady: true }, expected: [] },
+        { title: "does not report a ready pod", pod: { ...broken, isReady: true }, expected: [] },
         {
-            title: "gives one time to start",
+            title: "allows a new pod time to start",
             pod: { ...broken, since: new Date(now.getTime() - 110_000) },
             expected: [],
         },
         {
-            title: "leaves it to the node where that one is not Ready",
+            title: "does not report a pod whose node is not Ready",
             pod: { ...broken, node: "worker-2" },
             expected: [],
         },

@@ -13,15 +13,35 @@ function certificate(end: Date | undefined, file = apiServer) {
 
 describe("the health rule for certificates", () => {
     const table: { title: string; days: number; limit?: number; expected: string[] }[] = [
-        { title: "20 days left", days: 20, expected: [`${wrong} ${apiServer} expires in 20 days, on 2026-12-11`] },
-        { title: "20 and a half", days: 20.5, expected: [`${wrong} ${apiServer} expires in 20 days, on 2026-12-12`] },
-        { title: "one day left", days: 1, expected: [`${wrong} ${apiServer} expires in 1 day, on 2026-11-22`] },
-        { title: "an hour left", days: 1 / 24, expected: [`${wrong} ${apiServer} expires in 0 days, on 2026-11-21`] },
-        { title: "expired", days: -1, expected: [`${wrong} ${apiServer} expired on 2026-11-20`] },
-        { title: "30 days left", days: 30, expected: [] },
-        { title: "20 days left, and 20 are enough", days: 20, limit: 20, expected: [] },
         {
-            title: "60 days left, and 90 are asked for",
+            title: "reports a certificate with 20 days left",
+            days: 20,
+            expected: [`${wrong} ${apiServer} expires in 20 days, on 2026-12-11`],
+        },
+        {
+            title: "rounds 20.5 days down to 20",
+            days: 20.5,
+            expected: [`${wrong} ${apiServer} expires in 20 days, on 2026-12-12`],
+        },
+        {
+            title: "reports a certificate with one day left",
+            days: 1,
+            expected: [`${wrong} ${apiServer} expires in 1 day, on 2026-11-22`],
+        },
+        {
+            title: "reports a certificate with an hour left",
+            days: 1 / 24,
+            expected: [`${wrong} ${apiServer} expires in 0 days, on 2026-11-21`],
+        },
+        {
+            title: "reports an expired certificate",
+            days: -1,
+            expected: [`${wrong} ${apiServer} expired on 2026-11-20`],
+        },
+        { title: "accepts a certificate with 30 days left", days: 30, expected: [] },
+        { title: "accepts 20 days left if the limit is 20", days: 20, limit: 20, expected: [] },
+        {
+            title: "reports 60 days left if the limit is 90",
             days: 60,
             limit: 90,
             expected: [`${wrong} ${apiServer} expires in 60 days, on 2027-01-20`],

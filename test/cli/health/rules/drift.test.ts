@@ -16,7 +16,7 @@ describe("the health rule for drift", () => {
             expected: `wrong, drift, worker-1: ${scheduler} is missing`,
         },
         {
-            title: "notes a static pod of somebody else's",
+            title: "notes a static pod that is not in the configuration",
             state: "unknown",
             expected: `note, drift, worker-1: ${scheduler} is a static pod manifest that is not in the configuration`,
         },

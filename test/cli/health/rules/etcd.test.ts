@@ -34,7 +34,7 @@ describe("the health rule for etcd", () => {
             expected: [`wrong, etcd, ${second}: etcd is not healthy: etcd is not installed on the machine`],
         },
         {
-            title: "reports a member that cannot read, which takes a quorum",
+            title: "reports a member whose quorum read fails",
             machines: { [second]: { etcd: { ...etcdAnswers(members, second), error: "curl: (28) timed out" } } },
             expected: [`wrong, etcd, ${second}: etcd is not healthy: curl: (28) timed out`],
         },
@@ -44,12 +44,12 @@ describe("the health rule for etcd", () => {
             expected: [`wrong, etcd, ${second}: etcd has no leader`],
         },
         {
-            title: "passes on the errors that a member tells of itself",
+            title: "reports the errors in a member's status",
             machines: { [second]: { etcd: etcdAnswers(members, second, { errors: ["etcdserver: no leader"] }) } },
             expected: [`wrong, etcd, ${second}: etcd is not healthy: etcdserver: no leader`],
         },
         {
-            title: "reports an alarm at the member that it is of",
+            title: "attributes an alarm to the member that raised it",
             machines: Object.fromEntries(
                 members.map((name) => {
                     const alarms = JSON.stringify({ alarms: [{ memberID: "103", alarm: "NOSPACE" }] });
@@ -75,17 +75,17 @@ describe("the health rule for etcd", () => {
             ],
         },
         {
-            title: "reports a database that is nearly as large as it may be, by etcd's default",
+            title: "reports a database near etcd's default quota",
             machines: { [second]: { etcd: etcdAnswers(members, second, { dbSize: "1932735283" }) } },
             expected: [`wrong, etcd, ${second}: etcd's database is 90 % of its quota`],
         },
         {
-            title: "reports a database that is nearly as large as it may be, by its own quota",
+            title: "reports a database near a custom quota",
             machines: { [second]: { etcd: etcdAnswers(members, second, { dbSize: "900", dbSizeQuota: "1000" }) } },
             expected: [`wrong, etcd, ${second}: etcd's database is 90 % of its quota`],
         },
         {
-            title: "reports a control plane that is no member",
+            title: "reports a control plane that is not a member",
             machines: listing(all.slice(0, 2)),
             expected: [`wrong, etcd, ${third}: is not a member of etcd`],
         },
@@ -95,7 +95,7 @@ describe("the health rule for etcd", () => {
             expected: ["wrong, etcd, control-plane-9: is a member of etcd, but not in the configuration"],
         },
         {
-            title: "reports a member that never started, by the id that etcdctl takes",
+            title: "reports a member that never started, by its hexadecimal id",
             machines: listing([...all, { ID: "255" }]),
             expected: ["wrong, etcd, member ff: is a member of etcd, but has never started"],
         },

@@ -21,7 +21,7 @@ describe("the health rule for the pod network", () => {
             expected: "the netfilter rules of flannel are missing, so this node's pods cannot reach external networks",
         },
         {
-            title: "reports a node that the cluster's DNS does not answer",
+            title: "reports a node that cannot reach cluster DNS",
             network: { ...works, hasDns: false },
             expected: "this node cannot reach cluster DNS",
         },

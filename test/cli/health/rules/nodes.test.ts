@@ -20,7 +20,7 @@ function selfJoined(changes: Partial<NodeObject>): NodeObject[] {
 describe("the health rule for nodes", () => {
     const table: { title: string; seen: Parameters<typeof findings>[0]; expected: string[] }[] = [
         {
-            title: "reports a node that is not Ready, in the words of its condition",
+            title: "reports a node that is not Ready, with its condition's message",
             seen: { api: nodesWith("worker-1", { isReady: false, message: "Kubelet stopped posting." }) },
             expected: ["wrong, nodes, worker-1: is not Ready: Kubelet stopped posting."],
         },
@@ -39,12 +39,12 @@ describe("the health rule for nodes", () => {
             ],
         },
         {
-            title: "notes a kubelet that would cut its pods off at a shutdown",
+            title: "notes a kubelet whose graceful node shutdown is inactive",
             seen: { machines: { "worker-1": { delaysShutdown: false }, "worker-2": { delaysShutdown: true } } },
             expected: ["note, nodes, worker-1: shutdownGracePeriod is set, but graceful node shutdown is not active"],
         },
         {
-            title: "reports a machine that is no node",
+            title: "reports a machine without a Node",
             seen: { api: nodes.filter(({ name }) => name !== "worker-2") },
             expected: ["wrong, nodes, worker-2: is in the configuration, but not a node of the cluster"],
         },
@@ -61,7 +61,7 @@ describe("the health rule for nodes", () => {
             expected: ["wrong, nodes, stray: is a node of the cluster, but not in the configuration"],
         },
         {
-            title: "knows the nodes of described pools that come and go, and tells which are not Ready for long",
+            title: "recognizes nodes of configured auto scaling pools, and reports those that stay NotReady",
             seen: {
                 api: [
                     ...nodes,
@@ -81,7 +81,7 @@ describe("the health rule for nodes", () => {
             ],
         },
         {
-            title: "reports what a node is short of",
+            title: "reports a node's pressure conditions",
             seen: { api: nodesWith("worker-1", { pressures: ["DiskPressure: kubelet has disk pressure"] }) },
             expected: ["wrong, nodes, worker-1: DiskPressure: kubelet has disk pressure"],
         },
@@ -113,7 +113,7 @@ describe("the health rule for nodes", () => {
             ],
         },
         {
-            title: "compares the components of a control plane with the configured version, and misses none",
+            title: "reports control plane components that run the wrong version or are missing",
             seen: {
                 machines: {
                     "control-plane-2": {
@@ -150,7 +150,7 @@ describe("the health rule for nodes", () => {
             expected: ["wrong, cluster, cluster: the API server does not answer: connect ECONNREFUSED 127.0.0.1:16443"],
         },
         {
-            title: "blames nobody where this computer has no way to the API",
+            title: "reports an unknown state if this computer has no route to the API",
             seen: { api: "there is no way to it from here", isCutOff: true },
             expected: ["unknown, cluster, cluster: the API server does not answer: there is no way to it from here"],
         },

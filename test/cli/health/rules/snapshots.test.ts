@@ -9,7 +9,7 @@ const hoursAgo = (hours: number): Date => new Date(now.getTime() - hours * 3_600
 describe("the health rule for snapshots", () => {
     const table: { title: string; snapshots: Snapshots | undefined; expected: string[] }[] = [
         {
-            title: "reports a schedule that does not run",
+            title: "reports an inactive timer",
             snapshots: { schedule: "inactive", lastRun: "success", newest: undefined },
             expected: [`wrong, snapshots, ${name}: the etcd snapshot timer is not active (inactive)`],
         },
@@ -24,14 +24,14 @@ describe("the health rule for snapshots", () => {
             expected: [`wrong, snapshots, ${name}: the last upload of etcd's snapshots to S3 failed (exit-code)`],
         },
         {
-            title: "reports a newest one of longer ago than any schedule has it",
+            title: "reports a latest snapshot that is older than the longest interval",
             snapshots: { schedule: "active", lastRun: "success", newest: hoursAgo(27) },
             expected: [
                 `wrong, snapshots, ${name}: the newest snapshot of etcd is 27 hours old, although the timer is active`,
             ],
         },
         {
-            title: "does not report one that is a day old",
+            title: "does not report a snapshot that is a day old",
             snapshots: { schedule: "active", lastRun: "success", newest: hoursAgo(25) },
             expected: [],
         },
@@ -40,7 +40,7 @@ describe("the health rule for snapshots", () => {
             snapshots: { schedule: "", lastRun: "", newest: new Date("2025-01-01T00:00:00Z") },
             expected: [],
         },
-        { title: "reports nothing where none was ever taken", snapshots: undefined, expected: [] },
+        { title: "reports nothing if no snapshot was ever taken", snapshots: undefined, expected: [] },
     ];
     table.forEach(({ title, snapshots, expected }) => {
         it(title, () => {

@@ -6,16 +6,16 @@ const lan = { device: "eth0", to: "192.168.1.0/24" };
 
 describe("the network of local machines", () => {
     const cases = [
-        { title: "is free", expected: undefined },
+        { title: "is accepted if it is unused", expected: undefined },
         {
-            title: "meets another one of Docker's",
+            title: "is refused if it overlaps another Docker network",
             networks: [{ name: "shop_default", subnets: ["172.30.0.0/16"] }],
             expected:
                 "problem localSubnet: 172.30.0.0/24 overlaps 172.30.0.0/16 of Docker's network shop_default; " +
                 "choose another subnet, for example 172.29.0.0/24",
         },
         {
-            title: "has the computer in it",
+            title: "is refused if it contains this computer's address",
             routes: [{ device: "eth0", to: "172.30.0.0/16" }],
             addresses: ["172.30.0.77"],
             expected:
@@ -23,27 +23,27 @@ describe("the network of local machines", () => {
                 "choose another subnet, for example 172.29.0.0/24",
         },
         {
-            title: "has the router in it",
+            title: "is refused if it contains the gateway",
             routes: [{ device: "eth0", to: "0.0.0.0/0", gateway: "172.30.0.1" }],
             expected:
                 "problem localSubnet: 172.30.0.0/24 contains this computer's gateway 172.30.0.1; " +
                 "choose another subnet, for example 172.29.0.0/24",
         },
         {
-            title: "is somewhere else in part",
+            title: "is refused if part of it is routed elsewhere",
             routes: [{ device: "tun0", to: "172.30.0.128/25" }],
             expected:
                 "problem localSubnet: 172.30.0.0/24 overlaps the route to 172.30.0.128/25 on tun0; " +
                 "choose another subnet, for example 172.29.0.0/24",
         },
         {
-            title: "hides a part of a larger one, which goes on working",
+            title: "gets a note if it shadows part of a larger route",
             routes: [{ device: "tun0", to: "172.16.0.0/12" }],
             expected:
                 "note localSubnet: while the cluster runs, 172.30.0.0/24 takes precedence over part of this computer's route to 172.16.0.0/12 on tun0",
         },
         {
-            title: "is apart from others",
+            title: "is accepted if it overlaps no other network",
             networks: [{ name: "bridge", subnets: ["172.17.0.0/16", "fd00::/64"] }],
             expected: undefined,
         },

@@ -4,9 +4,9 @@ import { configOf } from "../../../support/configOf";
 
 describe("the CPU and memory capacity for a local cluster", () => {
     const cases = [
-        { title: "is enough", cpus: 2, memoryMebibytes: 7900, expected: [] },
+        { title: "is accepted if it is sufficient", cpus: 2, memoryMebibytes: 7900, expected: [] },
         {
-            title: "is too little for a control plane",
+            title: "is refused if it is too small for a control plane",
             cpus: 1,
             memoryMebibytes: 1024,
             expected: [
@@ -15,7 +15,7 @@ describe("the CPU and memory capacity for a local cluster", () => {
             ],
         },
         {
-            title: "is little for all of its nodes",
+            title: "gets a note if it is low for the number of nodes",
             cpus: 4,
             memoryMebibytes: 3900,
             expected: [

@@ -14,7 +14,7 @@ interface ChangeOfNodes extends Omit<KilledChange, "before"> {
 
 const changes: readonly ChangeOfNodes[] = [
     {
-        title: "another machine for the first control plane",
+        title: "replacing the first control plane",
         change: { replace: ["control-plane-1"] },
         workers: ["worker-1", "worker-2", "worker-3"],
         moments: [
@@ -31,7 +31,7 @@ const changes: readonly ChangeOfNodes[] = [
         ],
     },
     {
-        title: "a worker that is taken out",
+        title: "removing a worker",
         change: { withoutNodes: ["worker-2"] },
         workers: ["worker-1", "worker-3"],
         moments: [
@@ -48,7 +48,7 @@ const changes: readonly ChangeOfNodes[] = [
         ],
     },
     {
-        title: "other machines for all control planes",
+        title: "replacing all control planes",
         change: { replace: controlPlanes },
         workers: ["worker-1", "worker-2", "worker-3"],
         moments: [
@@ -82,9 +82,9 @@ describe("a control plane replacement that is reverted midway", () => {
     before(() => cluster.reset());
 
     const moments: readonly { title: string; moment: Moment }[] = [
-        { title: "leaves the control plane a member again", moment: ["delete-replaced control-plane-3-token", 10] },
+        { title: "makes the control plane a member again", moment: ["delete-replaced control-plane-3-token", 10] },
         {
-            title: "leaves it a member again, on another machine, when the engine was ending the one that it had",
+            title: "makes the control plane a member again, on a new machine, when its old one was being deleted",
             moment: ["delete-replaced machines-control-plane-3", 300],
         },
     ];

@@ -10,7 +10,7 @@ interface LossOfNode extends LossyChange {
 
 const losses: readonly LossOfNode[] = [
     {
-        title: "the machine that comes for the first control plane",
+        title: "the first control plane's replacement machine",
         before: { workerNodes: 3 },
         change: { replace: ["control-plane-1"] },
         machine: "control-plane-1",
@@ -19,7 +19,7 @@ const losses: readonly LossOfNode[] = [
         workers: ["worker-1", "worker-2", "worker-3"],
     },
     {
-        title: "a machine that comes when all control planes get another",
+        title: "a new machine while all control planes are replaced",
         before: { workerNodes: 3 },
         change: { replace: ["control-plane-1", "control-plane-2", "control-plane-3"] },
         machine: "control-plane-2",
@@ -28,7 +28,7 @@ const losses: readonly LossOfNode[] = [
         workers: ["worker-1", "worker-2", "worker-3"],
     },
     {
-        title: "a worker that is being taken out",
+        title: "a worker that is being removed",
         before: { workerNodes: 3 },
         change: { withoutNodes: ["worker-2"] },
         machine: "worker-2",

@@ -9,14 +9,11 @@ import { restarted, restartsSaid, running } from "../../support/restarts";
 const edits: readonly (readonly [string, Settings])[] = [
     ["a flag of the API server", { apiServerExtraArgs: { "max-requests-inflight": "500" } }],
     ["one more worker, and labels of another", { workerNodes: 3, nodes: { "worker-1": { labels: { disk: "ssd" } } } }],
-    ["a field of all kubelets, and no flag", { kubelet: { maxPods: 50 }, apiServerExtraArgs: {} }],
-    ["other machines for a control plane and a worker", { replace: ["control-plane-2", "worker-2"] }],
+    ["adding a kubelet setting and removing the API server flag", { kubelet: { maxPods: 50 }, apiServerExtraArgs: {} }],
+    ["replacing a control plane and a worker", { replace: ["control-plane-2", "worker-2"] }],
     ["containerd's settings", { containerd: "oom_score = -500" }],
-    ["a line for HAProxy", { haproxy: { defaults: "timeout client 50m" } }],
-    [
-        "fewer control planes, and a worker less by name",
-        { replace: [], controlPlaneNodes: 1, withoutNodes: ["worker-1"] },
-    ],
+    ["an HAProxy setting", { haproxy: { defaults: "timeout client 50m" } }],
+    ["removing control planes and a named worker", { replace: [], controlPlaneNodes: 1, withoutNodes: ["worker-1"] }],
     ["more control planes", { controlPlaneNodes: 3 }],
 ];
 
