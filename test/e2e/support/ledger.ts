@@ -1,62 +1,76 @@
+import assert from "node:assert/strict";
+import { setTimeout } from "node:timers/promises";
 import type { ApiClient } from "./apiClient";
-import { pause } from "./command";
 
-const object = "/api/v1/namespaces/default/configmaps/ledger";
+const path = "/api/v1/namespaces/default/configmaps/ledger";
 const pauseMilliseconds = 100;
 
-/** Detects lost writes by incrementing a counter in a ConfigMap, one write at a time, until stopped. */
+type Api = Pick<ApiClient, "get" | "apply">;
+
+interface Counter {
+    readonly number: number;
+    readonly resourceVersion?: string;
+}
+
+/**
+ * Detects lost writes by incrementing a counter in a ConfigMap until stopped. Each write requires the resourceVersion
+ * of the previous one, so it cannot hide a loss by overwriting an older value.
+ */
 export class Ledger {
     private isRunning = true;
-    private attempted = 0;
-    private acknowledged = 0;
+    private readonly losses: string[] = [];
     private readonly ended: Promise<void>;
 
     private constructor(
-        private readonly api: ApiClient,
-        first: number,
+        private readonly api: Api,
+        private last: Counter,
     ) {
-        this.attempted = first;
-        this.acknowledged = first;
         this.ended = this.count();
     }
 
     /** Continues from the value that an earlier ledger left. */
-    static async start(api: ApiClient): Promise<Ledger> {
-        const before = await api.get(object).then(numberIn, () => 0);
-        await api.apply(object, configMap(before));
-        return new Ledger(api.keptAlive(), before);
+    static async start(client: { keptAlive(): Api }): Promise<Ledger> {
+        const api = client.keptAlive();
+        const { number } = await api.get(path).then(counterIn, () => ({ number: 0 }));
+        return new Ledger(api, await write(api, { number }));
     }
 
-    /** Stops counting. Throws if the stored number differs from the last acknowledged one. */
+    /** Stops counting. Throws if an acknowledged write was lost at any time. */
     async stop(): Promise<void> {
         this.isRunning = false;
         await this.ended;
-        const found = numberIn(await this.api.get(object));
-        // An unacknowledged write may still have been committed.
-        if (found !== this.acknowledged && found !== this.attempted) {
-            throw new Error(`the cluster acknowledged ${this.acknowledged} and holds ${found}`);
-        }
+        await this.readBack();
+        assert.ok(this.losses.length === 0, this.losses.join("; "));
     }
 
     private async count(): Promise<void> {
         while (this.isRunning) {
-            this.attempted = this.acknowledged + 1;
             try {
-                const answered = numberIn(await this.api.apply(object, configMap(this.attempted)));
-                this.acknowledged = answered;
+                this.last = await write(this.api, { ...this.last, number: this.last.number + 1 });
             } catch {
-                // The next iteration retries the same number.
+                // If the read fails too, a conflict repeats in the next iteration.
+                await this.readBack().catch(() => undefined);
             }
-            await pause(pauseMilliseconds);
+            await setTimeout(pauseMilliseconds);
         }
+    }
+
+    private async readBack(): Promise<void> {
+        const stored = counterIn(await this.api.get(path));
+        // An unacknowledged write may still have been committed.
+        if (stored.number !== this.last.number && stored.number !== this.last.number + 1) {
+            this.losses.push(`the cluster acknowledged ${this.last.number}, but then held ${stored.number}`);
+        }
+        this.last = stored;
     }
 }
 
-function configMap(number: number): unknown {
-    return { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "ledger" }, data: { number: String(number) } };
+async function write(api: Api, { number, resourceVersion }: Counter): Promise<Counter> {
+    const [metadata, data] = [{ name: "ledger", resourceVersion }, { number: String(number) }];
+    return counterIn(await api.apply(path, { apiVersion: "v1", kind: "ConfigMap", metadata, data }));
 }
 
-function numberIn(text: string): number {
-    // The shape that `configMap` returns.
-    return Number((JSON.parse(text) as { data: { number: string } }).data.number);
+function counterIn(text: string): Counter {
+    const { metadata, data } = JSON.parse(text) as { metadata: { resourceVersion: string }; data: { number: string } };
+    return { number: Number(data.number), resourceVersion: metadata.resourceVersion };
 }
