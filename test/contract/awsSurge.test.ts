@@ -149,6 +149,7 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         const made = nodes.map((name) => at(log, `make Instance machines-${name}`));
         const ended = nodes.map((name) => log.lastIndexOf(`end Instance machines-${name}`));
         assert.equal(log.filter((line) => line === "end Instance machines-control-plane-1").length, 2);
+        assert.ok(!ended.includes(-1), "a machine was not deleted");
         assert.equal(
             nodes.every((_, index) => (ended[index] ?? 0) < (made[index] ?? 0)),
             true,

@@ -723,7 +723,9 @@ describe("the outputs of a Cluster", () => {
         assert.equal(await valueOf(cluster.controlPlaneEndpoint), "172.30.0.5:6443");
         assert.equal(await valueOf(cluster.caCertificate), caCertificate);
         assert.equal(await valueOf(cluster.caCertHash), caCertificateHash);
-        assert.equal(await pulumi.isSecret(cluster.caCertHash), false);
+        for (const name of ["controlPlaneEndpoint", "caCertificate", "caCertHash"] as const) {
+            assert.equal(await pulumi.isSecret(cluster[name]), false, name);
+        }
     });
 
     it("include every node", async () => {

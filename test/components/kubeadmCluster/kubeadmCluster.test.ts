@@ -48,6 +48,7 @@ describe("KubeadmCluster", () => {
             ["control-plane-1", "worker-1"],
         );
         assert.equal(await pulumi.isSecret(cluster.nodes), false);
+        assert.equal(await pulumi.isSecret(cluster.controlPlaneEndpoint), false);
     });
 
     it("outputs the load balancer's address in `apps`", async () => {

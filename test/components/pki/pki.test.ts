@@ -145,10 +145,13 @@ describe("Pki", () => {
     });
 
     it("registers the same resources in a preview", async () => {
+        const namesIn = async (run: MockPulumi) => (await run.resources()).map(({ name }) => name).sort();
+        const inUpdate = await namesIn(engine);
         const preview = await mockPulumi({ preview: true });
         new Pki("pki", { etcd: "stacked", renewBeforeDays: 90 });
 
-        assert.equal((await preview.resources()).length, 15);
+        assert.equal(inUpdate.length, 15);
+        assert.deepEqual(await namesIn(preview), inUpdate);
     });
 });
 

@@ -33,6 +33,7 @@ describe("every secret in the state", () => {
     it("was never in the arguments of a process", () => {
         commandLines.stop();
 
+        assert.ok(commandLines.seen.size > 0, "no command line was sampled");
         assert.deepEqual(found([...commandLines.seen].join("\n"), needles), []);
     });
 

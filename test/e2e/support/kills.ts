@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { isSettled, underTraffic } from "./change";
 import type { LocalCluster, Settings } from "./cluster";
 import { run } from "./command";
@@ -65,6 +66,7 @@ export function survivesLoss(
             cluster.configure(change);
             const update = cluster.start();
             await isAt(update, moment);
+            assert.ok(cluster.enginePid(), `the update ended before ${machine} could be killed`);
             await run("docker", ["kill", cluster.container(machine)]);
             await update.finished;
             await cluster.start(...flags).succeeds();

@@ -145,8 +145,9 @@ describe("operations on releases", () => {
         await installRelease(manifest(web, settings), admin);
         // The new pod crashes, and the old one still serves.
         admin.status = { replicas: 2, updatedReplicas: 1, availableReplicas: 1 };
-        await Promise.allSettled([installRelease(manifest(web), admin)]);
+        await installRelease(manifest(web), admin);
 
+        assert.match(admin.warnings.join("\n"), /not ready after .* cordoned: worker-9/);
         assert.deepEqual(admin.deleted, []);
     });
 

@@ -400,6 +400,12 @@ describe("claim-machine.sh, when a machine is removed,", () => {
             step.kill();
         });
 
+        /** Signal 0 also succeeds for a killed child that is not reaped yet, so check which signal ends it. */
+        async function assertNotKilled(): Promise<void> {
+            step.kill("SIGUSR2");
+            assert.deepEqual(await once(step, "exit"), [null, "SIGUSR2"]);
+        }
+
         it("kills the script instead of waiting for it", async () => {
             const ended = once(step, "exit");
 
@@ -421,19 +427,19 @@ describe("claim-machine.sh, when a machine is removed,", () => {
             assert.doesNotMatch(stdout + stderr, /FAILED/);
         });
 
-        it("does not kill the script while it installs a package", () => {
+        it("does not kill the script while it installs a package", async () => {
             node.write(`/proc/${String(step.pid)}/comm`, "dpkg\n");
 
             assert.match(resetNode().stdout, /^node-1: removing the snapshot and join services/);
-            assert.equal(step.kill(0), true);
+            await assertNotKilled();
         });
 
-        it("does not kill the script on another cluster's machine", () => {
+        it("does not kill the script on another cluster's machine", async () => {
             node.write(mark, "prod ffff\n");
 
             resetNode();
 
-            assert.equal(step.kill(0), true);
+            await assertNotKilled();
         });
     });
 

@@ -115,6 +115,7 @@ describe("an existing machine", () => {
         const { engine } = await machines({});
 
         const claims = (await engine.resources()).filter(({ type }) => type === "command:local:Command");
+        assert.notEqual(claims.length, 0);
         assert.ok(claims.every(({ options }) => options.dependsOn.some((urn) => urn.endsWith("::stack-data"))));
     });
 });

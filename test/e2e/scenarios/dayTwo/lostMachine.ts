@@ -11,7 +11,6 @@ interface LossOfNode extends LossyChange {
 const losses: readonly LossOfNode[] = [
     {
         title: "the first control plane's replacement machine",
-        before: { workerNodes: 3 },
         change: { replace: ["control-plane-1"] },
         machine: "control-plane-1",
         moment: ["create-replacement control-plane-1-join", 4000],
@@ -20,7 +19,6 @@ const losses: readonly LossOfNode[] = [
     },
     {
         title: "a new machine while all control planes are replaced",
-        before: { workerNodes: 3 },
         change: { replace: ["control-plane-1", "control-plane-2", "control-plane-3"] },
         machine: "control-plane-2",
         moment: ["create-replacement control-plane-2-join", 4000],
@@ -29,7 +27,6 @@ const losses: readonly LossOfNode[] = [
     },
     {
         title: "a worker that is being removed",
-        before: { workerNodes: 3 },
         change: { withoutNodes: ["worker-2"] },
         machine: "worker-2",
         moment: ["delete worker-2-admit", 500],
@@ -40,7 +37,7 @@ const losses: readonly LossOfNode[] = [
 
 for (const { title, workers, ...loss } of losses) {
     describe(`permanent loss, mid-update, of ${title}`, () => {
-        survivesLoss(cluster, loss, async () => {
+        survivesLoss(cluster, { ...loss, before: { workerNodes: 3 } }, async () => {
             await controlPlanesAre(cluster, [1, 2, 3]);
             assert.deepEqual(
                 (await cluster.readyNodes()).filter((name) => name.startsWith("worker-")),

@@ -146,7 +146,7 @@ describe("a cluster with ingress, storage and load balancer addresses", () => {
             await survives(await holderOfAddress(cluster), () => pause(8000));
         });
 
-        it(`keeps serving when a worker is killed, ${kill} of 3`, async () => {
+        it(`serves again when a worker is killed, ${kill} of 3`, async () => {
             const worker = `worker-${(kill % 2) + 1}`;
             await survives(worker, async () => {
                 await kubectl(`wait node/${worker} --for condition=Ready=Unknown --timeout 3m`);
