@@ -1,4 +1,7 @@
-/* The software of the optional addons. offline/build-addon.sh provides the same names. */
+/*
+ * Pins the manifests and images of the optional addons. offline/build-addon.sh adds them to an offline mirror, under
+ * the same paths and image names.
+ */
 
 /** A file that is downloaded from `https://<path>`, or from `<mirror>/<path>`. */
 export interface PinnedFile {

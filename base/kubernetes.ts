@@ -3,7 +3,10 @@ export const defaultKubernetes = "1.37.3";
 
 /** Everything that depends on the Kubernetes minor version, except the tables in config/tables/generated. */
 export interface KubernetesMinor {
-    /** The oldest usable patch release. In earlier ones, `kubeadm init` needs a load balancer that is already healthy. */
+    /**
+     * The oldest patch release that validation accepts. In earlier ones, `kubeadm init` can fail because it needs the
+     * load balancer to be healthy already.
+     */
     readonly firstPatch: number;
     /** The end-of-life date from https://kubernetes.io/releases/. */
     readonly endOfLife: string;

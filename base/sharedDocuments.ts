@@ -18,8 +18,8 @@ export const sharedDocuments = [
 export type SharedDocument = (typeof sharedDocuments)[number]["key"];
 
 /**
- * Appends "---" to keep Pulumi's diffs short. Pulumi prints a changed string in full if it is a single YAML document,
- * and otherwise prints only the lines around the change.
+ * Appends "---" so that Pulumi diffs the YAML as plain text, and prints only the lines around a change. Without it,
+ * Pulumi recognizes a single YAML document and prints all of it.
  */
 export function asLines(yaml: string): string {
     return `${yaml}---\n`;

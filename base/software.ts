@@ -42,7 +42,7 @@ export interface Download {
     readonly checksums: string;
 }
 
-/** The component versions for a Kubernetes version such as `1.37.1`. */
+/** Returns the versions of etcd, CoreDNS and other software for a Kubernetes version. Throws if it is unsupported. */
 export function partsOf(kubernetesVersion: string): KubernetesMinor {
     const minor = findMinor(kubernetesVersion);
     if (minor === undefined) {

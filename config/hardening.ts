@@ -53,7 +53,8 @@ const admission = {
             configuration: {
                 apiVersion: "pod-security.admission.config.k8s.io/v1",
                 kind: "PodSecurityConfiguration",
-                // Without `warn`, a Deployment is accepted silently even though its pods will be rejected.
+                // Set `warn` too. With only `enforce`, a Deployment is accepted silently and its pods are then
+                // rejected.
                 defaults: { enforce: "baseline", warn: "baseline", audit: "restricted" },
                 exemptions: { namespaces: ["kube-system"] },
             },

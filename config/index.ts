@@ -161,8 +161,8 @@ export function parseConfig(
 }
 
 /**
- * Runs a validation rule. Its errors are dropped if it read a key that failed to parse (listed in `unread`), since
- * those errors would be about the default value.
+ * Runs a validation rule and tracks which config keys it reads. `unread` lists the keys that failed to parse and fell
+ * back to their defaults. If the rule reads one of them, its errors are dropped: they are not about the user's value.
  */
 function runRule(rule: Rule, config: ClusterConfig, platform: PlatformTraits, unread: readonly string[]): string[] {
     const accessed = new Set<string | symbol>();

@@ -66,7 +66,7 @@ export function namesWith<K extends Keys, Field extends string>(keys: K, field: 
 
 /** Copies the named fields of an object, skipping undefined ones. */
 export function pick<T, Name extends keyof T>(from: T, names: readonly Name[]): Pick<T, Name> {
-    // `Object.fromEntries` loses the field types.
+    // The cast is needed because `Object.fromEntries` loses the field types.
     return Object.fromEntries(
         names.filter((name) => from[name] !== undefined).map((name) => [name, from[name]]),
     ) as Pick<T, Name>;

@@ -2,8 +2,8 @@
 export const projectName = "pulumi-kubeadm";
 
 /**
- * Rejects a renamed project. `pulumi new` can rename the project without renaming the config keys, so every stack would
- * silently get the defaults.
+ * Rejects a renamed project. `pulumi new` can rename the project but leave the old prefix on the config keys. Pulumi
+ * would ignore those keys, and every stack would silently get the defaults.
  */
 export function projectNameProblems(name: string): string[] {
     const repair = `write "name: ${projectName}" in Pulumi.yaml; a cluster takes its name from the stack, not the project`;

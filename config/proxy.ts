@@ -5,8 +5,8 @@ const localAddresses = ["localhost", "127.0.0.1", "169.254.0.0/16"];
 const privateNetworks = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"];
 
 /**
- * The HTTP proxy settings of the machines. NO_PROXY lists no individual nodes, so adding a node restarts nothing on the
- * others.
+ * The HTTP proxy settings of the machines. NO_PROXY does not list individual nodes. If it did, adding a node would
+ * change NO_PROXY and restart services on all other nodes.
  */
 export function proxyOf(config: ClusterConfig): HttpProxy | undefined {
     if (config.httpProxy === undefined) {

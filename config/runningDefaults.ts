@@ -9,8 +9,8 @@ export interface Running {
 }
 
 /**
- * The defaults of some config keys, such as `kubernetesVersion`, change between pulumi-kubeadm releases. If such a key
- * is unset, fills in the running cluster's value, so that a new default never changes an existing cluster.
+ * Fills in unset config keys, such as `kubernetesVersion`, with the running cluster's values. The defaults of these
+ * keys change between pulumi-kubeadm releases, and a new default must not change an existing cluster.
  */
 export function withRunningDefaults(
     texts: Readonly<Record<string, string>>,
@@ -18,7 +18,8 @@ export function withRunningDefaults(
 ): Readonly<Record<string, string>> {
     const hasCilium = ciliumVersion !== undefined && /cilium/i.test(texts["cni"] ?? "");
     const chart = knownCharts.find(({ version }) => hasCilium && version === ciliumVersion);
-    // Keys at the current default stay unset. Otherwise the second update would see a changed configuration.
+    // Fill in `hubbleRenewal` and `ciliumChart` only if they differ from the current defaults. Otherwise a key that was
+    // unset in the first `pulumi up` would be set in the second, which would look like a config change.
     const running = {
         ...(kubernetesVersion ? { kubernetesVersion } : {}),
         ...(hasCilium && !hubbleRenewal ? { hubbleRenewal: "false" } : {}),

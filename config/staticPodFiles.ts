@@ -37,8 +37,8 @@ export const filesVolume = "control-plane-files";
 type Files = ClusterConfig["controlPlaneFiles"];
 
 /**
- * The host directory of `controlPlaneFiles`, relative to /etc/kubernetes. Its name is a hash of the contents, so the
- * old files stay available for a rollback.
+ * The host directory of `controlPlaneFiles`, relative to /etc/kubernetes. Its name is a hash of the contents. Changed
+ * files therefore go into a new directory, and the old one stays available for a rollback.
  */
 export function hostFolder(files: Files): string {
     const content = JSON.stringify(Object.entries(files).sort());

@@ -20,9 +20,9 @@ const placeholders: readonly (readonly [RegExp, unknown])[] = [
 ];
 
 /**
- * During a preview, replaces unknown values with placeholders. This applies to the addon arguments and to
- * `kubeconfigs`, `rotation` and `adoption`. If these values were simply omitted, the preview would show the addons as
- * removed. Throws if an unknown value has no placeholder.
+ * Replaces values that are unknown during a preview with placeholders. Omitting them instead would make the preview
+ * show the addons as removed. Covers the addon arguments, `kubeconfigs`, `rotation` and `adoption`. Throws if an
+ * unknown value has no entry in `placeholders`.
  */
 export function knownAddonArgs(subject: string, args: Readonly<Record<string, unknown>>): Record<string, unknown> {
     const problems: string[] = [];

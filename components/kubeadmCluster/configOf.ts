@@ -66,8 +66,11 @@ const placeholderKey = "-----BEGIN PRIVATE KEY-----\nknown by the update\n-----E
 
 /**
  * Fills in the host fields that are unknown during a preview, so that validation can run. An unknown address becomes
- * the host's previous address, or a dummy for a new host. A host counts as a new machine if its `identity` field is
- * unknown. If `identity` is not set at all, the host counts as new when its address or host key is unknown.
+ * the host's previous address, or a dummy for a new host.
+ *
+ * Also sets `identity` to `pendingIdentity` for a host whose machine is about to be created or replaced. This is
+ * assumed if its `identity` is unknown. For a host without `identity`, it is assumed if the address or SSH host key is
+ * unknown.
  */
 function withPlaceholders(hosts: unknown, before: ClusterFacts | undefined): Args {
     return Object.fromEntries(

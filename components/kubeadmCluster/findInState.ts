@@ -8,8 +8,9 @@ import { isMap } from "./values";
 export const componentType = "pulumi-kubeadm:index:KubeadmCluster";
 
 /**
- * Finds a KubeadmCluster's saved outputs and child resources in the Pulumi state. Renaming a component or changing its
- * parent changes its URN; such a component is found by the host keys of its machines instead.
+ * Finds a KubeadmCluster's saved outputs and child resources in the Pulumi state. Looks for its URN first. The URN
+ * changes when the component is renamed or gets a new parent, so the fallback is a cluster that shares an SSH host key
+ * with `hosts`.
  */
 export function findInState(
     all: Resources,

@@ -184,7 +184,7 @@ function apiServerOutput(config: ClusterConfig, args: Readonly<Record<string, un
 
 /** Splits a host argument into one output per field. Programs in other languages may pass the whole host as one output. */
 function hostInputs(name: string, host: KubeadmHost | undefined): HostInputs {
-    // `read` throws for an invalid host, so the casts are safe.
+    // The casts are safe: `hostsKeys.hosts.read` validates the host, and throws if it is invalid.
     const read = pulumi
         .output(host)
         .apply((value) => hostsKeys.hosts.read({ [name]: value as Json })[name] as HostSettings);

@@ -133,7 +133,8 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
         opts,
     );
     const isWhole = pulumi.output(isWholeUpdate(record, steps.allRan, within?.parent));
-    // Omit `restore` if it has its default value, to keep the preview short. `parseFacts` adds the default back.
+    // Leave `restore` out of the output `facts` if it has its default value (etcd was never restored). This keeps the
+    // preview short. `parseFacts` adds the default back on the next update.
     const { restore, ...rest } = after;
     const saved = isDeepStrictEqual(restore, neverRestored) ? rest : after;
     const completed = { ...saved, admissions: cluster.admissions, serial, keys: fingerprints, confirmed };

@@ -61,7 +61,7 @@ export function download(url: string, ...flags: readonly string[]): Promise<stri
 
 /**
  * Runs curl, which unlike Node.js uses the computer's proxy settings and CA store. The URL and headers may contain
- * credentials, so they are not passed as arguments.
+ * credentials, so curl reads them from a file. As arguments they would be visible in the process list.
  */
 function curl(url: string, flags: readonly string[], headers: readonly string[]): Promise<string> {
     const config = [`url = ${JSON.stringify(url)}`, ...headers.map((header) => `header = ${JSON.stringify(header)}`)];

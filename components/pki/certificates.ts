@@ -66,9 +66,9 @@ export const adminCertificate: Leaf = {
 };
 
 /**
- * The client certificate with which pulumi-kubeadm's scripts call the API server or external etcd. It has the same
- * lifetime as the CA, because the script that removes a node uses the certificate saved in the Pulumi state, which may
- * be years old. This adds no risk: the state also holds the CA's key.
+ * The client certificate with which pulumi-kubeadm's scripts call the API server or external etcd. It is valid for as
+ * long as the CA: the script that removes a node uses the copy saved in the Pulumi state, which may be years old. The
+ * long lifetime adds no risk, because the state also holds the CA's key.
  */
 export const stepsCertificate: Leaf = {
     commonName: "pulumi-kubeadm",

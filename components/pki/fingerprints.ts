@@ -7,8 +7,8 @@ import type { Rotation } from "../../config/values/rotation";
 import { trustedVersions, versioned } from "./versions";
 
 /**
- * The CA keys and other secrets that must not change, except in a key rotation. Each entry names the resource output
- * that is hashed to detect a change, such as `publicKeyPem` for the Pulumi resource whose name ends in `etcd-key`.
+ * The CA keys and other secrets that must not change, except in a key rotation. Maps the suffix of each Pulumi
+ * resource's name to one of its outputs. That output is hashed to detect a change.
  */
 export const permanentKeys = {
     "kubernetes-key": "publicKeyPem",

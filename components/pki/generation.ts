@@ -27,8 +27,9 @@ export interface GenerationArgs {
 }
 
 /**
- * One generation of keys: three CAs, a service account key and an encryption seed. User-supplied keys are copied into
- * the Pulumi state; the others are generated.
+ * Declares one version of the cluster's keys: three CAs, a service account key, and a random seed from which encryption
+ * keys are derived. Each key rotation creates a new version. User-supplied keys are copied into the Pulumi state; the
+ * others are generated.
  */
 export class Generation {
     readonly authorities: Readonly<Record<AuthorityName, CertificateAndKey>>;
@@ -54,7 +55,7 @@ export class Generation {
             etcd: this.authority("etcd"),
         };
         this.serviceAccountKey = this.key("service-account-key");
-        // The seed exists even if encryption is off, so that no config change can delete it.
+        // Create the seed even if encryption is off, so that no config change can delete it and lose the derived keys.
         const password = { length: 64, special: false };
         const seed = new random.RandomPassword(this.nameOf("encryption-seed"), password, this.permanent);
         this.seed = this.verified("encryption-seed", seed.result);

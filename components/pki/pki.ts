@@ -145,8 +145,8 @@ function declareGenerations(
         return new Generation(name, { version, source, expected, protect: isProtected, parent });
     };
     const signing = declare(signingVersion(rotation), protect);
-    // Keys that are trusted but not used for signing do not get Pulumi's `protect` option, because the next rotation
-    // phase may delete them.
+    // Declare the other key version of a rotation, which is trusted but does not sign. It does not get Pulumi's
+    // `protect` option, because the next rotation phase may delete it.
     const others = trustedVersions(rotation)
         .slice(1)
         .map((version) => declare(version, false));

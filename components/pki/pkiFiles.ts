@@ -19,9 +19,11 @@ export interface PkiTexts {
 const signerFile = "ca-signer.crt";
 
 /**
- * Points the controller manager at a file with only the issuing CA's certificate. During a key rotation ca.crt holds
- * two certificates, but --cluster-signing-cert-file accepts only one. This is a patch and not a flag in the
- * ClusterConfiguration, so that a joining control plane gets the flag and the file together.
+ * A kubeadm patch that points the controller manager's --cluster-signing-cert-file at ca-signer.crt, which holds only
+ * the issuing CA's certificate. The flag accepts just one certificate, and during a key rotation ca.crt holds two.
+ *
+ * The flag is not in the cluster-wide ClusterConfiguration, because a joining control plane must get the flag and the
+ * file together.
  */
 export const signerPatch: Readonly<Record<string, string>> = {
     "kube-controller-manager~signer+json.json": JSON.stringify([

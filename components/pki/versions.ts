@@ -1,4 +1,8 @@
-/* A generation is one set of three CAs, service account key and seed. A cluster has two during a rotation (ADR 13). */
+/*
+ * The cluster's keys are versioned. One version (a `Generation`) consists of three CAs, a service account key and a
+ * random seed for encryption keys. A key rotation moves to the next version in three phases: "trust" adds the new keys,
+ * "sign" starts signing with them, and "finish" drops the old ones. See docs/adr/0013-keys-rotate-in-three-phases.md.
+ */
 import type { ClusterConfig } from "../../config/clusterConfig";
 import type { GivenPki } from "../../config/values/pki";
 import { phases, type Rotation } from "../../config/values/rotation";
@@ -22,8 +26,8 @@ export interface CountedRotation extends Rotation {
 }
 
 /**
- * Records the latest step of a key rotation from one phase to another. The record is saved as a secret in the Pulumi
- * state before any machine is changed, so it survives an interrupted `pulumi up`.
+ * The latest phase change of a key rotation. It is saved as a secret in the Pulumi state before any machine is changed,
+ * so it survives an interrupted `pulumi up`.
  */
 export interface RotationRecord {
     readonly from: Rotation;

@@ -1,4 +1,7 @@
-/* A worker's credentials are derived from the cluster's seed, so that they need no resources in the Pulumi state. */
+/*
+ * Derives each worker's bootstrap token and kubelet serving key from one random secret, `Pki.workerSeed`. They can be
+ * recomputed on every update, so they need no resources in the Pulumi state.
+ */
 import { createECDH, createPrivateKey, createPublicKey, hkdfSync, type KeyObject, webcrypto } from "node:crypto";
 import { leafValidityHours } from "./certificates";
 

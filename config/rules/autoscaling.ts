@@ -21,8 +21,8 @@ function problems(key: string, { autoscaling, labels }: WorkerPool, platform: st
             : [`${key}: autoscaling: platform ${platform} does not support autoscaling; set a fixed count`]),
         ...(max === 0 ? [`${key}: autoscaling: max: 0 allows no instances; use 1 or more, or remove the pool`] : []),
         ...(min > max ? [`${key}: autoscaling: min ${min} is more than max ${max}`] : []),
-        // Reject labels in Kubernetes' reserved domains. This includes topology labels, because each instance sets its
-        // topology labels automatically.
+        // Reject labels in Kubernetes' reserved domains, which a kubelet may not set on its own Node. A kubelet may set
+        // topology labels, but they are rejected too, because each instance sets them automatically.
         ...Object.keys(labels)
             .filter(isReservedLabel)
             .map(

@@ -12,7 +12,8 @@ export type Combination = (fields: FieldReader, version: string) => string | fal
 
 /**
  * Looks up settings by a dotted path, such as "kubeReserved.cpu". `layers` holds the cluster-wide settings, followed by
- * any pool settings that override them. Every field that is looked up is added to the set `read`.
+ * any pool settings that override them. The set `read` collects the top-level fields that were looked up, so that
+ * `combinationProblems` knows which fields a rule depends on.
  */
 export class FieldReader {
     readonly read = new Set<string>();

@@ -111,7 +111,7 @@ export function containerdRules({ containerd, workerPools, kubernetesVersion }: 
 
 function problems(key: string, text: string, required: Readonly<Record<string, unknown>>): string[] {
     try {
-        // A TOML document is always a table.
+        // The cast is safe: a TOML document always parses to an object.
         const document = parse(text) as { readonly plugins?: Readonly<Record<string, unknown>> };
         return [
             ...unknown(
@@ -153,7 +153,7 @@ function changedPaths(table: object, required: Readonly<Record<string, unknown>>
 
 /** The line number of a TOML parser error. Syntax errors have `location`; semantic errors have `line`. */
 function lineOf(error: unknown): string {
-    // The TOML parser documents these fields on the errors that it throws.
+    // The cast is safe: the TOML parser documents these fields on the errors that it throws.
     const { line, location } = error as { line?: number; location?: { start: { line: number } } };
     return String(line ?? location?.start.line);
 }

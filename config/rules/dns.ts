@@ -29,7 +29,7 @@ export function dnsRules({
     ];
 }
 
-/** kubeadm gives the kube-dns Service the tenth address of the subnet. */
+/** The cluster IP of the kube-dns Service. kubeadm uses the tenth address of the Service subnet. */
 function clusterDns(subnet: string): string | undefined {
     return IPv4.isValidCIDR(subnet)
         ? IPv4.networkAddressFromCIDR(subnet)

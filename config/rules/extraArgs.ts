@@ -106,7 +106,8 @@ function fileProblem(
     if (fileFlags[key]?.includes(flag) !== true || !isStatic) {
         return undefined;
     }
-    // `controlPlaneFiles` are mounted read-only, so the audit log cannot be written there.
+    // The audit log needs a writable mount. `controlPlaneFiles` are mounted read-only, so they do not count for it
+    // below.
     const isWritten = flag === "audit-log-path";
     const userPatches = patchesOf(name, pod === undefined ? patches : { ...patches, [filePatch(pod)]: "" });
     // Skip the check if a patch sets a custom image, since the file may be part of that image.

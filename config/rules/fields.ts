@@ -87,7 +87,8 @@ export function kubeletRules(config: ClusterConfig): string[] {
         ...Object.entries(config.workerPools).flatMap(([pool, settings]) =>
             [
                 ...fieldProblems(settings.kubelet, kubelet, version),
-                // Autoscaling pools have a different default for shutdownGracePeriod, so skip the rules that read it.
+                // Skip the rules that read shutdownGracePeriod in autoscaling pools. The rules assume the kubelet's
+                // default for that field, and these pools have a different one.
                 ...combined([config.kubelet, settings.kubelet], settings.autoscaling && "shutdownGracePeriod").filter(
                     (problem) => !shared.includes(problem),
                 ),

@@ -91,7 +91,7 @@ export function flagProblem(key: FlagKey, flag: string, flags: ExtraArgs, versio
     }
     const problem = firstProblem(values, (text) => {
         const value = parseFlag(kind, text);
-        // A line break would inject a setting into the systemd unit of external etcd.
+        // Reject control characters: a line break would inject a setting into the systemd unit of external etcd.
         return /\p{Cc}/u.test(text)
             ? `: ${quoted(text)} contains a line break or another control character; remove it`
             : (typeProblem(kind, value, text) ?? checks[key][flag]?.(value, version));
@@ -99,7 +99,8 @@ export function flagProblem(key: FlagKey, flag: string, flags: ExtraArgs, versio
     if (problem !== undefined || flag !== "feature-gates") {
         return problem;
     }
-    // A gate may be written as "kube:Name=true", but only if every gate in the flag has that prefix.
+    // Strip the prefix from feature gates written as "kube:Name=true". It is valid only if every gate in the flag has
+    // it.
     const gates = commaSeparated(values);
     const hasPrefix = componentNames[key].startsWith("kube-") && gates.every((gate) => /^\s*kube:/.test(gate));
     return gateFlagProblem(hasPrefix ? gates.map((gate) => gate.replace("kube:", "")) : gates, {

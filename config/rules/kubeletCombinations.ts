@@ -79,7 +79,7 @@ function imageThresholds(fields: FieldReader): string | false {
 }
 
 function softEviction(fields: FieldReader): string | false {
-    // A threshold of 0% or 100% disables the eviction signal, so no grace period is needed.
+    // Find a soft eviction threshold without a grace period. Skip 0% and 100%, which disable the threshold.
     const [signal] =
         Object.entries(fields.map("evictionSoft")).find(
             ([name, value]) => value !== "0%" && value !== "100%" && !(name in fields.map("evictionSoftGracePeriod")),

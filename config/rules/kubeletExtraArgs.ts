@@ -33,7 +33,8 @@ function problems(path: string, flags: ExtraArgs | undefined, config: ClusterCon
 }
 
 function splittingProblem(values: readonly string[]): string | undefined {
-    // kubeadm joins all flags in one environment variable, which systemd unquotes and splits at whitespace.
+    // Reject whitespace, quotes, backslashes and control characters. kubeadm joins all flags in one environment
+    // variable, which systemd unquotes and splits at whitespace.
     const split = values.find((value) => /[\s"'\\\p{C}]/u.test(value));
     return split === undefined
         ? undefined

@@ -21,8 +21,8 @@ export function poolRules(config: ClusterConfig, platform: PlatformTraits): stri
     return [
         ...maxUnavailableProblems("workerMaxUnavailable", config.workerMaxUnavailable),
         ...Object.entries(config.workerPools).flatMap(([name, { autoscaling, cpus, memory, maxUnavailable }]) => [
-            // Leave room for the platform's node name suffix, except in autoscaling pools, whose nodes are named by
-            // instance id.
+            // Some platforms append a suffix to node names, so the pool name must be shorter by that much. Autoscaling
+            // pools are exempt, because their nodes are named by instance ID.
             ...nameProblems(name, nameLimit - (autoscaling === undefined ? platform.nodeNameSuffix : 0)),
             ...(platform.sizeKey === "workerPools" || (cpus === undefined && memory === undefined)
                 ? []

@@ -17,7 +17,8 @@ export function snapshotRules({ etcdSnapshots: { every, keep } }: ClusterConfig)
 
 /**
  * Validates the S3 settings for etcd snapshots: the machines must be able to upload, and the computer that runs Pulumi
- * must be able to download. A custom S3 endpoint needs its own access key, because it is never sent AWS credentials.
+ * must be able to download. A custom S3 endpoint needs an access key in the config, because pulumi-kubeadm never sends
+ * AWS credentials to such an endpoint.
  */
 export function bucketRules(config: ClusterConfig, { hasRolesOfAws = false }: PlatformTraits): string[] {
     const { to, endpoint, region, ca } = config.etcdSnapshots;

@@ -24,7 +24,7 @@ const form = /^(abi|crypto|debug|dev|fs|kernel|net|sunrpc|user|vm|xen)(\.[\w-]+(
 const globForm = /^net\.\w+\.(conf|neigh)\.([\w*?-]|\[!?[\w-]+\])+(\/[\w*?-]+)*\.\w+$/;
 const interfacePrefix = /^(net\.ipv4\.(?:conf|neigh))\.[^.]+\./;
 
-/** Parameters that prepare.sh and the kubelet set. Nodes do not work with other values. */
+/** Kernel parameters that components/node/prepare.sh and the kubelet set. Nodes do not work with other values. */
 const needed: Readonly<Record<string, string>> = {
     "kernel.keys.root_maxbytes": "25000000",
     "kernel.keys.root_maxkeys": "1000000",

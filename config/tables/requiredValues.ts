@@ -13,7 +13,10 @@ export const containerdEndpoints = [
 
 const pki = "/etc/kubernetes/pki";
 
-/** The required value of each flag in `ownFlags`. Omits flags whose value differs between nodes. */
+/**
+ * The values of the flags that this program or kubeadm manages (`ownFlags`). A user may set such a flag only to this
+ * same value. Omits flags whose value differs between nodes.
+ */
 export function requiredFlags(config: ClusterConfig): Record<ExtraArgsKey, Readonly<Record<string, string | boolean>>> {
     const shared = {
         "client-ca-file": `${pki}/ca.crt`,

@@ -9,7 +9,10 @@ import type { ExtraArgsKey } from "./ownFlags";
 /** Holds the valid flags and fields of each Kubernetes minor version. Written by offline/generate-settings.sh. */
 export const tablesFolder = join(packageRoot, "config", "tables", "generated");
 
-/** What each table maps a name to: the type of a flag or field, or the default of a feature gate. */
+/**
+ * The value type of each generated table. Tables of flags or fields map a name to its type, such as "int32". Tables of
+ * feature gates map a name to its default, prefixed with "locked-" if the gate cannot be changed.
+ */
 type Tables = Record<ExtraArgsKey | "kubeletExtraArgs" | "kubelet" | "kubeProxy", Kind> &
     Record<"gates" | "etcdGates", `${"" | "locked-"}${boolean}`>;
 

@@ -35,7 +35,8 @@ function entry(value: Json): NamedKubeconfig {
     if (role === undefined) {
         throw new Error("role is missing; name a ClusterRole, such as view, edit, admin or cluster-admin");
     }
-    // Read from `value`, because `fields` drops nulls. An empty `namespaces:` must not grant cluster-wide access.
+    // Read from `value`, so that an empty `namespaces:` (null in YAML) is an error. In `fields`, nulls count as unset,
+    // which would grant cluster-wide access.
     const namespaces = optionalField(anyMap(value), "namespaces", namespaceList);
     const days = optionalField(fields, "days", lifetime) ?? defaultDays;
     return { role, ...(namespaces === undefined ? {} : { namespaces }), days };

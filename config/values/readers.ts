@@ -251,7 +251,7 @@ function parsed(value: Json): Json {
         return value;
     }
     try {
-        // JSON.parse always returns a Json value.
+        // The cast is safe: JSON.parse always returns a Json value.
         return JSON.parse(value.replace(tokens, quoteUnsafeInteger)) as Json;
     } catch {
         return value;

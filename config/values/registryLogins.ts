@@ -41,7 +41,7 @@ function isLine(value: Json | undefined): value is string {
  */
 export function parseAsStrings(text: string): Json {
     try {
-        // The failsafe schema produces only strings, lists and maps.
+        // The cast is safe: YAML's failsafe schema produces only strings, lists and maps.
         return parse(text, { schema: "failsafe", logLevel: "error" }) as Json;
     } catch {
         return null;
