@@ -49,8 +49,9 @@ export function haproxyConfig(args: HaproxyConfigArgs): string {
     const { global = "", defaults = "", frontend = "", backend = "", sections = "" } = args.settings;
     // Reasons for the settings below:
     // - Client and server timeouts are long because watches last for hours.
-    // - leastconn rebalances connections after an API server returns. But it also favours a server that has just
-    //   failed, until the checks notice, so the connect timeout is short and failed connections are redispatched.
+    // - `leastconn` rebalances connections after an API server restarts.
+    // - The connect timeout is short, and `redispatch` retries on another server. Both are needed because a server that
+    //   has just failed has the fewest connections, so `leastconn` prefers it until it is marked down.
     // - Checks tolerate a slow server, because marking it down would move all its clients to the other servers. TCP
     //   timeouts detect a dead server instead.
     // - `timeout check` is unset because it would limit a check's TLS handshake to `timeout connect`.

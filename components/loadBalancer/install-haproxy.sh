@@ -48,8 +48,8 @@ config_for_version() {
   esac
 }
 
-# Prints the PID of the current HAProxy worker. An unchanged PID reveals a failed reload, which HAProxy reports only in
-# the journal.
+# Prints the PID of the current HAProxy worker process. Callers compare it before and after a reload: if the PID is the
+# same, the reload failed. HAProxy itself reports that failure only in the journal.
 worker() {
   curl --noproxy '*' --silent --max-time 3 http://127.0.0.1:8404/ | grep --only-matching 'pid = </b> [0-9]*' || true
 }

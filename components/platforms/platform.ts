@@ -84,8 +84,8 @@ export interface Platform {
     /** Machines that run HAProxy; empty if the platform has its own load balancer or needs none. */
     readonly loadBalancers: readonly Machine[];
     /**
-     * Called with the Pulumi resources that install HAProxy. The platform waits for them, so that redundant load
-     * balancers are replaced one at a time.
+     * A callback that receives the Pulumi resources that install HAProxy. With two load balancers, the platform makes
+     * the first machine depend on the second one's HAProxy, so that Pulumi replaces them one at a time.
      */
     readonly whenBalancing?: (balancers: readonly pulumi.Resource[]) => void;
     readonly endpoint: pulumi.Output<Endpoint>;

@@ -21,8 +21,8 @@ export interface PlatformDefinition extends PlatformTraits {
      */
     readonly changes: (before: PlatformFacts, after: PlatformFacts, replaced: readonly string[]) => PlatformChanges;
     /**
-     * Assigns a host number (such as the 12 in 10.0.0.12) to each node that has no fixed IP address. Nodes listed in
-     * `before` keep their numbers.
+     * Assigns a subnet offset (40 for 172.30.0.40) to each node whose IP address does not follow from its name. Nodes
+     * listed in `before` keep their offsets.
      */
     readonly assignHosts: (nodes: readonly string[], before: MachineRecords["hosts"]) => MachineRecords["hosts"];
     /**
@@ -48,7 +48,7 @@ export interface PlatformDefinition extends PlatformTraits {
 export interface PlatformSoftware {
     readonly architecture: Architecture;
     readonly images: readonly string[];
-    /** The extra files to download, each as "NAME ARCHITECTURE PATH SHA256 CHECKSUMS" (see `downloadLines`). */
+    /** The extra files to download, in the format of `downloadLines` in base/software.ts. */
     readonly downloads: readonly string[];
 }
 

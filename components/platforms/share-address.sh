@@ -36,8 +36,8 @@ refuse_existing_keepalived() {
       "remove the address from the machine's network settings, or choose a free address"
 }
 
-# Saves the desired keepalived configuration in a separate file. The active keepalived.conf can differ from it, because
-# machines that are being removed stay listed there as VRRP peers.
+# Saves the desired keepalived configuration in $address_config. The active keepalived.conf is a separate file, because
+# it must also list departing machines as VRRP peers until they are gone (see `with_leaving_peers`).
 save_desired_config() {
   local interface
   interface=$(ip -4 -oneline address show to "$ADDRESS" | awk '{print $2; exit}')

@@ -4,7 +4,7 @@ import { AwsMachine, type AwsMachineArgs } from "./machines";
 import { named } from "./tags";
 import type { Machine } from "../../machine/machine";
 
-/** The SSH jump host. It is also the admin machine, which runs kubectl. */
+/** The SSH jump host. The stack also runs its kubectl commands on this machine. */
 export class AwsBastion extends pulumi.ComponentResource {
     readonly machine: Machine;
 

@@ -11,8 +11,8 @@ export interface RootVolumeInfo {
 }
 
 /**
- * Looks up the sizes of the cluster's root volumes in AWS. After the first successful `pulumi up`, the sizes come from
- * the stack outputs instead.
+ * Looks up the sizes of the cluster's root volumes in AWS. Only needed until the first `pulumi up` succeeds; later runs
+ * read the sizes from the stack outputs.
  */
 export async function lookUpDisks(clusterName: string): Promise<RootVolumeInfo[]> {
     const { ids } = await ec2.getInstances({

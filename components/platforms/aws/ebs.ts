@@ -147,7 +147,7 @@ const csiDriver = {
     spec: { attachRequired: true, podInfoOnMount: false, fsGroupPolicy: "File" },
 };
 
-// StorageClass parameters are immutable: changing them requires a new name.
+// If you change `parameters`, also rename the StorageClass. Kubernetes does not allow updates to that field.
 const storageClass = {
     apiVersion: `${storage}/v1`,
     kind: "StorageClass",

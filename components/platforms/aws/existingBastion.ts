@@ -7,7 +7,7 @@ import type { Connection, Machine } from "../../machine/machine";
 const claimBastion = new Script("components/platforms/aws/claim-bastion.sh");
 
 /**
- * Uses an existing bastion as the admin machine, which runs kubectl. Before any instance is created, this checks that
+ * Uses the user's own bastion as the SSH jump host and to run kubectl. Before any instance is created, this checks that
  * the bastion is reachable, has the required tools (such as curl and openssl), and does not belong to another cluster.
  */
 export function existingBastion(

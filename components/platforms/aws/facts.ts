@@ -59,8 +59,8 @@ function subnetRules(before: AwsFacts, after: AwsFacts): string[] {
 }
 
 /**
- * Refuses to move the cluster to other subnets, which would replace all machines at once. The cluster may start or stop
- * using public subnets, in which case `before` or `after` is undefined.
+ * Refuses to move the cluster to other subnets, which would replace all machines at once. Starting or ceasing to use
+ * public subnets is allowed; `before` or `after` is then undefined.
  */
 function subnetProblem(field: string, before: string | undefined, after: string | undefined): string[] {
     return before === undefined || after === undefined || before === after

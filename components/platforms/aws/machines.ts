@@ -53,8 +53,8 @@ export class AwsMachine extends pulumi.ComponentResource {
         super("kubeadm:platforms:AwsMachine", name, describe(args), opts);
 
         const hostKey = new tls.PrivateKey(`${name}-host-key`, { algorithm: "ED25519" }, { parent: this });
-        // A `pulumi.Stash` keeps the AMI and user data that the instance was created with. A new AMI or a new release
-        // of this program therefore affects only future instances.
+        // Save the instance's original AMI and user data in the Pulumi state, with `pulumi.Stash`. Otherwise a new AMI
+        // or a new version of pulumi-kubeadm would replace running instances.
         const dependsOn = opts.dependsOn ?? [];
         const deleteBeforeReplace = !surges;
         const stashOptions = { parent: this, dependsOn, deleteBeforeReplace, replacementTrigger: replacementKey(args) };
@@ -103,10 +103,11 @@ export class AwsMachine extends pulumi.ComponentResource {
                 // Replace the instance when its type changes. Changing the type in place stops the instance, and would
                 // stop all control planes at the same time.
                 replaceOnChanges: ["instanceType"],
-                // `pulumi refresh` adds the attached volumes of pods to `ebsBlockDevices`. That difference must not
-                // replace the instance.
+                // Ignore `ebsBlockDevices`, because `pulumi refresh` adds attached PersistentVolumes to that list. The
+                // resulting diff would replace the instance.
                 ignoreChanges: ["ebsBlockDevices"],
-                // A running instance cannot be switched between spot and on-demand.
+                // Replace the instance when it switches between spot and on-demand, which AWS cannot do in place. Also
+                // replace it on the user's request (`generation`) and for an etcd restore (`origin`).
                 replacementTrigger: joinNonEmpty(spec.isSpot ? "spot" : "", spec.generation, args.origin),
                 additionalSecretOutputs: ["userData"],
             },

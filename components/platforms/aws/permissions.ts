@@ -202,7 +202,7 @@ const globalServiceRegion = "us-east-1";
 export async function simulatePermissions(config: ClusterConfig): Promise<PermissionCheck> {
     try {
         const [{ arn, accountId }, { region }] = await Promise.all([getCallerIdentity({}), getRegion({})]);
-        // Policies are attached to the role, not to the assumed-role session.
+        // Look up the IAM role behind an assumed-role session, because the policies to simulate belong to the role.
         const { issuerArn: caller } = await iam.getSessionContext({ arn });
         const [, partition = "aws"] = arn.split(":");
         const place = { REGION: region, ACCOUNT: accountId, CLUSTER: config.clusterName };
@@ -219,7 +219,8 @@ export async function simulatePermissions(config: ClusterConfig): Promise<Permis
             });
             return results.filter(({ allowed }) => !allowed);
         };
-        // Conditions in service control policies can make the simulator deny every action.
+        // First test the simulator with an action that is known to be allowed. Conditions in service control policies
+        // can make it wrongly deny every action.
         if ((await denied([knownAllowedAction])).length > 0) {
             return {
                 unknown: `the IAM policy simulator is unreliable in this account: it denies ${knownAllowedAction}, although ${caller} is allowed to call it`,

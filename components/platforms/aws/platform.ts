@@ -156,8 +156,9 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                 instanceProfile: this.iam.profile(kind),
                 proxy: this.admin.connection,
             };
-            // No instance is created until a user's own bastion has been validated. An etcd machine always waits for
-            // the bastion, because its replacement begins by removing the old member from there.
+            // Depend on the bastion in two cases. If the user provides the bastion, it must be validated before any
+            // instance is created. And replacing an etcd machine starts with a command on the bastion, which removes
+            // the old etcd member.
             const after = args.bastion === undefined || kind === "etcd" ? [bastion] : [];
             return new AwsMachine(
                 `${name}-${spec.name}`,
@@ -167,8 +168,8 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                     spec,
                     hasEtcd: kind === "etcd" || (kind === "controlPlane" && etcd === "stacked"),
                     origin: args.origin,
-                    // Give etcd machines fixed IPs that are allocated before their instances. A joining member needs
-                    // all members' IPs, so waiting for the instances would deadlock a rolling replacement.
+                    // Allocate the IPs of etcd machines separately from their instances. A joining member needs the IPs
+                    // of all members. If those were outputs of the instances, a rolling replacement would deadlock.
                     keepsAddress: kind === "etcd",
                     surges: args.surges && kind !== "etcd",
                 },

@@ -59,8 +59,8 @@ export class AwsPools extends pulumi.ComponentResource {
     }
 
     /**
-     * Creates the Auto Scaling groups. New instances start with the configured Kubernetes version, so the groups wait
-     * until the other nodes (`members`) run that version.
+     * Creates the Auto Scaling groups. They depend on `members`, the resources of the other nodes. An upgrade therefore
+     * finishes on those nodes before any pool instance starts with the new Kubernetes version.
      */
     readonly join: NonNullable<Platform["makeSelfJoining"]> = (userDataOf, members) => {
         const { pools, tags, controlPlanes, ingress } = this.args;
@@ -135,7 +135,8 @@ export class AwsPools extends pulumi.ComponentResource {
                 maxSize: pool.max,
                 vpcZoneIdentifiers: [...subnetIds],
                 launchTemplate: { id: template.id, version: template.latestVersion.apply(String) },
-                // With "ELB" health checks, AWS would terminate every instance that has no Traefik pod.
+                // Use EC2 health checks only. Instances without a Traefik pod fail the ingress load balancer's health
+                // check, so with "ELB" AWS would terminate them.
                 healthCheckType: "EC2",
                 capacityRebalance: pool.isSpot,
                 defaultInstanceWarmup: warmupSeconds,
@@ -155,7 +156,8 @@ export class AwsPools extends pulumi.ComponentResource {
                     ...scalerTags(pool, tags),
                 }).map(([key, value]) => ({ key, value, propagateAtLaunch: !key.startsWith(scaler) })),
             },
-            // Changing the initial hooks would replace the group.
+            // Ignore changes to `initialLifecycleHooks`, which would replace the group. `makeHook` applies them
+            // instead.
             { parent: this, dependsOn, ignoreChanges: ["initialLifecycleHooks"] },
         );
     }

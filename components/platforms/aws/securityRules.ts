@@ -142,8 +142,8 @@ export function ingressGroup({ isPublic }: AwsIngressSpec): Group {
 
 function ingressRules(spec: AwsIngressSpec, bastion: string | undefined): Rule[] {
     const balancer = ingressGroup(spec);
-    // Machines reach an internet-facing load balancer from public IPs, so a rule with their security group as its
-    // source would have no effect.
+    // Allow the bastion and the nodes by security group only if the load balancer is internal. They reach an
+    // internet-facing one from public IPs, which such a rule does not match.
     const insiders: readonly Group[] = spec.isPublic ? [] : ["bastion", ...nodes];
     // If the load balancer is internal, skip the bastion's CIDR: `insiders` already creates a rule for the bastion, and
     // AWS rejects duplicate rules.

@@ -44,17 +44,18 @@ export interface UserDataArgs {
 }
 
 /**
- * cloud-init user data that sets up one user, its authorized key and the SSH host key. Do not change the text: users'
- * programs get it from `machineUserData`, and changed user data would replace their machines.
+ * cloud-init user data that sets up one user, its authorized key and the SSH host key. Do not change the output. Users
+ * call this through `machineUserData` in their own Pulumi programs, and different user data would replace their
+ * machines.
  */
 export function userData(args: UserDataArgs): string {
     return `#cloud-config\n${yamlDocument(cloudConfig(args))}`;
 }
 
 /**
- * cloud-init user data for EC2 instances. To change the output, add a new revision instead of editing this one. Users
- * call `machineUserData({ revision: 2 })` in their own Pulumi programs, and different output would replace their
- * machines.
+ * cloud-init user data for EC2 instances. Users also call this through `machineUserData({ revision: 2 })` in their own
+ * Pulumi programs, and different user data would replace their machines. So do not change the output; add a new
+ * revision to `machineUserData` instead.
  */
 export function instanceUserData(args: UserDataArgs): string {
     const config = cloudConfig(args);

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Claims an unused machine for this cluster, by writing an ownership file. On delete, resets the machine.
+# Reserves an unused machine for this cluster, by writing the cluster's name and id to the file $machine_of. When Pulumi
+# deletes the resource, removes what pulumi-kubeadm installed on the machine.
 : "${CLUSTER:?}" "${IDENTITY:?}" "${NAME_CHECK:?}" "${kubelet_settings:?}" "${records:?}" "${haproxy_ca:?}" "${machine_of:?}"
 
 main() {
@@ -8,8 +9,8 @@ main() {
     kill_interrupted_step
   fi
   one_at_a_time
-  # Also lock the whole machine, because the lock above is per node name. One `pulumi up` may reset the machine under
-  # its old node name while setting it up under a new one.
+  # Also lock the whole machine, because `one_at_a_time` locks only this node name. Otherwise one `pulumi up` could
+  # reset the machine under its old node name while setting it up under a new one.
   exec 8>/run/pulumi-kubeadm-claim.lock
   flock 8
   if [[ ${1:-} == delete ]]; then
@@ -64,7 +65,7 @@ refuse_read_only_system() {
 }
 
 # Reads the owning cluster, the machine id and the node name from the file $machine_of. All three are empty if the file
-# does not exist. Earlier releases wrote only the cluster.
+# does not exist. Older versions of pulumi-kubeadm wrote only the cluster.
 read_claim() {
   claimed_by="" claimed_as="" claimed_for=""
   [[ -e $machine_of ]] || return 0
@@ -100,7 +101,8 @@ release() {
 kill_interrupted_step() {
   local pid pids name
   name=$(cat /etc/kubernetes/pulumi-kubeadm/node-name 2>/dev/null || echo "$NODE")
-  # find fails if any process exits during the search.
+  # Find the processes that have this node's lock file open. Ignore errors: `find` fails if any process exits during the
+  # search.
   mapfile -t pids < <(find /proc -maxdepth 3 -path '*/fd/*' \( -lname "/run/pulumi-kubeadm-$NODE.lock" -o -lname "/run/pulumi-kubeadm-$name.lock" \) 2>/dev/null |
     sed 's#/fd/[0-9]*$##; s#.*/##' | sort --unique || true)
   for pid in "${pids[@]}"; do

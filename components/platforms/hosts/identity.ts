@@ -42,8 +42,9 @@ export function hostKeyOf({ machines, hostKeys }: MachineIdentities, name: strin
 }
 
 /**
- * Computes the machine ids to save in the stack outputs. A machine keeps its id until it is replaced. `rekeyed` lists
- * machines that only got a new SSH host key, and so keep their id too.
+ * Computes the machine ids to save in the stack outputs. An id consists of the `address`, `hostKey` and `identity` that
+ * the machine had when it was added, and changes only when the machine is replaced. `rekeyed` lists machines that got a
+ * new SSH host key without being reinstalled; they keep their ids.
  */
 export function machineIdentities(
     config: ClusterConfig,

@@ -71,7 +71,7 @@ export interface HostsPlatformArgs {
     readonly endpoint: pulumi.Input<Endpoint>;
     /** The SSH private key for all machines; undefined to use the SSH agent. */
     readonly loginKey: pulumi.Input<string> | undefined;
-    /** Whether the admin machine is the SSH jump host for the other machines. */
+    /** Whether SSH connections to the other machines use `admin` as a jump host. */
     readonly overAdmin: boolean;
     /** Identifies the last etcd restore; empty if there was none. */
     readonly origin: string;
@@ -193,7 +193,9 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
         const over = args.overAdmin ? this.admin : undefined;
         const second = args.secondLoadBalancer === undefined ? [] : [machine(args.secondLoadBalancer, over)];
         this.loadBalancers = args.admin.role === "load-balancer" ? [this.admin, ...second] : [];
-        // If both are replaced, reset the admin machine first: it would otherwise lose kubectl while it drains the node.
+        // In a running cluster, make the nodes depend on `admin`, the machine that runs kubectl. If one update replaces
+        // both `admin` and a node, `admin` is reset first. Otherwise the reset could remove kubectl in the middle of
+        // draining the node.
         const after = args.isRunning ? [this.admin.resource] : [];
         this.machines = args.nodes.map((spec) => machine(spec, over, after));
         const shares = args.admin.adoption === "observe" ? [] : this.shareAddress(args);
@@ -318,8 +320,8 @@ class HostMachine extends pulumi.ComponentResource {
 }
 
 /**
- * The machine is reset when one of these Pulumi inputs changes. `generation` counts the replacements requested with the
- * config key `replace`, and `restore` is the id of the last etcd restore.
+ * The Pulumi inputs, besides the address and host key, that reset the machine when they change. `generation` counts the
+ * replacements requested with the config key `replace`, and `restore` is the id of the last etcd restore.
  */
 function replacementInputs({ generation }: HostSpec, origin: string): Readonly<Record<string, number | string>> {
     return {

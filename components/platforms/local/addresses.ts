@@ -4,8 +4,8 @@ import { addressAt, parseSubnet, size } from "../../../base/subnet";
 const loadBalancer = 5;
 const workers = 100;
 /**
- * The subnet offsets of a pair of load balancers. Offset 5 is the pair's virtual IP. In a cluster with a single load
- * balancer, that machine uses offset 5 itself.
+ * The addresses of two redundant load balancers, as offsets in the subnet (6 means 172.30.0.6 in 172.30.0.0/24). Their
+ * virtual IP has offset 5. In a cluster with a single load balancer, that machine has offset 5 itself.
  */
 const pair = { "load-balancer": 6, "load-balancer-2": 7 };
 /** The base offset in the subnet for each kind of machine. For example, control-plane-2 is at offset 10 + 2. */
@@ -15,7 +15,7 @@ const others = Array.from({ length: 60 }, (_, index) => 40 + index);
 /** How many addresses at the end of the subnet are reserved for gateways and broadcast. */
 export const reservedAddresses = 5;
 
-/** Host numbers (offsets in the local subnet), by machine name. */
+/** Each machine's IP address as an offset in the local subnet, by machine name. */
 export type Hosts = Readonly<Record<string, number>>;
 
 /**

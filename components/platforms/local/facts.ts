@@ -35,7 +35,8 @@ function sizeText({ cpus, memoryMebibytes }: MachineSize): string {
 
 export function localChanges(before: LocalFacts, after: LocalFacts): PlatformChanges {
     const more = (after.localLoadBalancers ?? 1) - (before.localLoadBalancers ?? 1);
-    // Docker cannot change the published ports of a container.
+    // Changing a port, or turning ingress on or off, replaces the load balancer's container, because Docker cannot
+    // change the published ports of an existing container.
     const togglesIngress = (before.localHttpPort === undefined) !== (after.localHttpPort === undefined);
     const portKeys = [
         ...(["localApiPort", "localHttpPort", "localHttpsPort"] as const).filter(

@@ -19,8 +19,9 @@ const localNetwork = new Script("components/platforms/local/local-network.sh");
 const loopback = "127.0.0.1";
 
 /**
- * Kubelet settings for running in a container. Disk and swap belong to the host, so disk usage says nothing about the
- * node and swap cannot be turned off. A container also cannot raise its open file limit.
+ * Kubelet settings for running in a container. Disk-based eviction and image garbage collection are off, because the
+ * kubelet sees the host's disk usage. Swap is allowed, because only the host can turn it off. `maxOpenFiles` is low,
+ * because a container cannot raise its open file limit.
  */
 export const kubeletInContainer = {
     evictionHard: { "imagefs.available": "0%", "nodefs.available": "0%", "nodefs.inodesFree": "0%" },
@@ -188,7 +189,8 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
         }
         const way = args.sshPort === undefined ? {} : { proxy: this.admin.connection };
         this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
-        // Nodes wait for the admin machine, so that it is never replaced while it drains one of them.
+        // Make the nodes depend on the first load balancer (`admin`), which runs kubectl. Pulumi then never replaces
+        // that machine while it is draining a node.
         this.machines = args.nodes.map((node) =>
             machine(node, { way, dependsOn: [...dependsOn, this.admin.resource] }),
         );

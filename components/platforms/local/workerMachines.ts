@@ -31,7 +31,8 @@ export class WorkerMachines extends pulumi.ComponentResource {
     }
 
     add(name: string, args: LocalMachineArgs): Machine {
-        // Older releases generated a random SSH host key for each worker. Keep that key if it is in the Pulumi state.
+        // Older versions of pulumi-kubeadm generated a random SSH host key for each worker. Keep using that key if it
+        // is in the Pulumi state.
         const hostKey = this.args.existingResources.has(`${name}-host-key`)
             ? new PrivateKey(`${name}-host-key`, { algorithm: "ED25519" }, { parent: this })
             : args.login.privateKeyOpenssh.apply((secret) => deriveHostKey(secret, args.spec.name));

@@ -68,7 +68,7 @@ reset_node() {
     timeout 180 kubeadm reset --force --cleanup-tmp-dir --skip-phases=remove-etcd-member >/dev/null ||
       echo "$NODE: kubeadm reset failed; continuing with the cleanup"
   fi
-  # Stopping containerd does not stop its containers.
+  # Kill the pods' processes directly, because stopping containerd leaves its containers running.
   systemctl kill --signal=KILL kubepods.slice 2>/dev/null || true
   systemctl kill --signal=KILL containerd.service 2>/dev/null || true
   thaw
@@ -84,7 +84,8 @@ reset_node() {
   remove /etc/kubernetes/{manifests,pki,pulumi-kubeadm-encryption,tmp} /etc/kubernetes/{admin,super-admin,kubelet,bootstrap-kubelet,controller-manager,scheduler}.conf
   remove_state
   remove /var/lib/kubelet /var/log/pods /var/log/containers
-  # Workers run no etcd member, so any /var/lib/etcd on a worker belongs to something else.
+  # Delete etcd's data only if pulumi-kubeadm installed etcdutl here, which it does not do on workers. Any /var/lib/etcd
+  # on a worker belongs to something else.
   ! has_record etcdutl || remove /var/lib/etcd
   remove_pod_network
   remove /etc/containerd/config.toml /etc/containerd/pulumi-kubeadm{,.new,.before} /var/lib/containerd /run/containerd

@@ -20,8 +20,8 @@ take_over() {
   # Add a marker file to $records. If that directory is empty, claim-machine.sh may conclude that nothing was ever
   # installed here and discard $machine_of, the file that names the machine's owner.
   install -D --mode 0644 /dev/null "$records/adopted"
-  # Preserve the modification time of $machine_of. When clear-machine.sh resets the machine, it deletes only the CNI
-  # files that are newer than that file.
+  # Keep the modification time of $machine_of, or use 1970 if the file is new. clear-machine.sh treats CNI files that
+  # are older than $machine_of as the user's own, so the current time would make it leave this cluster's files behind.
   [[ -z $owner ]] || since=$(stat --format @%Y "$machine_of")
   put_file "$machine_of.adopted" 0644 "$CLUSTER"$'\n'"$IDENTITY"$'\n'"$NODE"
   touch --date "$since" "$machine_of.adopted"
