@@ -25,7 +25,8 @@ closest_module() {
     sort --version-sort | tail -n 1
 }
 
-# Kubernetes replaces its staging modules (k8s.io/api and so on) with local folders. Each is published as v0.MINOR.PATCH.
+# Sets the Kubernetes version in go.mod. Kubernetes' own go.mod points its staging modules (k8s.io/api and so on) at
+# local folders, which does not work in a dependency. Point each at its published version, v0.MINOR.PATCH, instead.
 require_kubernetes() {
   local source language staging
   source=$(source_of "k8s.io/kubernetes@v$version")

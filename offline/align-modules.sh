@@ -45,8 +45,8 @@ older_requirements() {
       <(kept_versions) - | sort
 }
 
-# Prints "MODULE PREFIX" for each upgrade to skip. PREFIX matches either the upstream project that MODULE builds, or a
-# dependency version that its go.mod excludes.
+# Prints "MODULE PREFIX" lines: MODULE must not be upgraded to any PATH@VERSION that starts with PREFIX. This pins the
+# upstream project that MODULE builds, and skips the versions that its go.mod excludes.
 kept_versions() {
   lines_of tool | sed --regexp-extended 's#^([^ ]+ (github\.com/)?[^/]+/).*#\1#'
   lines_of exclude | sed --regexp-extended 's#^([^ ]+ [^ ]+) ([^ ]+).*#\1@\2#'

@@ -5,8 +5,8 @@ set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
 
-# The generators' Go sources are kept in settings/, because adding a file to a Go module in modules/ would change that
-# module's cache key and force a rebuild.
+# generate VERSION: builds and runs the table generators for one Kubernetes version. Their Go sources are kept in
+# settings/, because adding a file to a Go module in modules/ would change that module's cache key and force a rebuild.
 generate() {
   local version=$1 programs=$CACHE/offline/settings/$1 minor etcd
   minor=$(cut -d . -f 1,2 <<<"$version")

@@ -4,10 +4,12 @@
 # shellcheck source=offline/steps.sh
 source "$(dirname "${BASH_SOURCE[0]}")/steps.sh"
 modules=$here/modules
-# All modules use the same tags and compiler flags, so that shared packages are compiled once. A step with its own tags must
-# repeat these. disable_grpc_modules omits the gRPC support of Google's storage client, which nothing here uses.
+# All modules use the same Go build tags and compiler flags, so that shared packages are compiled once. A build that
+# passes its own -tags must include these too. disable_grpc_modules omits the gRPC support of Google's storage client,
+# which nothing here uses.
 tags=netgo,osusergo,disable_grpc_modules
-# Binaries are stripped, so no debug information is generated. Each compiler uses one thread, since Go runs one compiler per core.
+# -dwarf=false skips debug information, since the binaries are stripped anyway. -c=1 gives each compiler process one
+# thread, since Go already runs one process per core.
 export GOFLAGS="-trimpath -buildvcs=false -tags=$tags '-gcflags=all=-dwarf=false -c=1'"
 export GOTOOLCHAIN=${GOTOOLCHAIN:-local} GOWORK=off CGO_ENABLED=0
 # Turn off garbage collection in each Go compiler process until it reaches this memory limit.

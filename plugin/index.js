@@ -5,8 +5,8 @@ const { ComponentProvider } = require("@pulumi/pulumi/provider/experimental");
 require("../scripts/runInOnePiece")(module, "index.ts");
 
 /*
- * Reports invalid arguments only through the promise that `accepted()` returns. The component's outputs stay pending,
- * because rejected outputs would make the Pulumi SDK print a confusing serialization error.
+ * Keeps the component's outputs pending if its arguments are invalid, because rejected outputs would make the Pulumi
+ * SDK print a confusing serialization error. The provider below gets the validation error by awaiting `accepted()`.
  */
 class KubeadmCluster extends module.exports.KubeadmCluster {
     accepted() {

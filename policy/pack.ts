@@ -31,9 +31,9 @@ function policyOf(rule: Rule): ResourceValidationPolicy {
 }
 
 /**
- * Checks the API server settings in a KubeadmCluster's outputs if its ClusterConfiguration could not be checked. This
- * happens for a new cluster, whose ClusterConfiguration is unknown until the machines exist. Checking the outputs lets
- * a violation stop `pulumi up` before any machine is created.
+ * Applies a rule to the outputs of each KubeadmCluster whose kubeadm ClusterConfiguration could not be checked. A new
+ * cluster's ClusterConfiguration is unknown until its machines exist, but the API server settings in its outputs are
+ * already known. A violation can therefore stop `pulumi up` before any machine is created.
  */
 function checkRemainingClusters({ problems }: Rule): StackValidation {
     return (stack, reportViolation) => {

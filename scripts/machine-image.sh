@@ -46,7 +46,8 @@ list_images() {
   awk '$2 ~ "^images/"' "$mirror/SHA256SUMS" | LC_ALL=C sort
 }
 
-# Makes this image store the one for new machines, filling it first if needed. Running machines keep their old store.
+# use_store NAME: points the symlink that new machines use at the containerd image store NAME. Creates that store first
+# if it is missing. Running machines keep their old store.
 use_store() {
   [[ -d $mirror/$1 ]] || fill_store "$1"
   ln --symbolic --force --no-dereference "$1" "$mirror/containerd.new"
@@ -78,7 +79,7 @@ docker_build() {
   local name output proxies=() loopback='^([a-z]+://)?([^@]*@)?(127\.|localhost|\[::1\])'
   for name in {http,https,no}_proxy {HTTP,HTTPS,NO}_PROXY; do
     [[ -z ${!name:-} ]] || proxies+=(--build-arg "$name")
-    # A proxy on loopback is reachable only from the host's network.
+    # If the proxy listens on localhost, build in the host's network, since a container could not reach it otherwise.
     [[ $name == [nN]* || ! ${!name:-} =~ $loopback ]] || proxies+=(--network=host)
   done
   output=$(BUILDX_BUILDER=default docker build --quiet "${proxies[@]}" "$@" 2>&1) || {

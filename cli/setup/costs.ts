@@ -45,8 +45,8 @@ const costs = new Map<string, Row>([
     ["download-addon", [1, 1, 1]],
     ["pull-traefik", [12, 55, 400]],
     ["pull", [5, 20, 60]],
-    // "machine" builds the Docker image that local machines run, "store" fills their shared container image store, and
-    // "cluster" is the first `pulumi up`.
+    // The task "machine" builds the Docker image that local machines run. "store" fills the containerd image store that
+    // they share. "cluster" is the first `pulumi up`.
     ["machine", [35, 90, 400]],
     ["store", [18, 0, 1200]],
     ["cluster", [90, 0, 1500]],

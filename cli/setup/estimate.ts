@@ -31,7 +31,10 @@ function finishedSeconds({ task, percent, runningSeconds }: TaskProgress): numbe
     return percent === "by-time" ? Math.min(runningSeconds, seconds * 0.9) : (seconds * percent) / 100;
 }
 
-/** Estimates the time left from the speed so far. The extra 120 s keeps early estimates from fluctuating. */
+/**
+ * Estimates the seconds left from the speed so far. `total` and `finished` measure work in predicted seconds. Adding
+ * 120 s to both `elapsed` and `finished` keeps early estimates close to the prediction, so they do not fluctuate.
+ */
 export function secondsLeft(total: number, finished: number, elapsed: number): number {
     return Math.floor(((total - finished) * (elapsed + 120)) / (finished + 120));
 }

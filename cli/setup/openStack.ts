@@ -29,7 +29,7 @@ export async function openStack(stack: Stack, options: OpenOptions = {}): Promis
     if (options.acceptsLostState !== true) {
         refuseMissingState(stack);
     }
-    // Do not read the Pulumi state here: it may be damaged, and `pulumi stack import` must still be able to run.
+    // Pass "" instead of reading the Pulumi state, so that `pulumi stack import` can run even if the state is damaged.
     await useToolchain(await chooseSource(readSummary(stack, "")));
     useBackend(stack);
     await ensureStack(stack, options.creates === true ? "create" : "find");

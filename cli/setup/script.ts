@@ -33,6 +33,6 @@ export async function planScript({ path, args = [], env = {} }: ScriptCall): Pro
     if (exitCode !== 0) {
         return { work: [], problems: [stderr.trim().replaceAll("\n", " ") || `${path} exited with code ${exitCode}`] };
     }
-    // The script prints one line per pending task. If there are none, it prints the path of its cached output.
+    // Each output line names a pending task. Ignore paths: a script with nothing to do prints its cached output's path.
     return { work: stdout.split("\n").filter((line) => line !== "" && !line.startsWith("/")), problems: [] };
 }

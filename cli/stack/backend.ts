@@ -99,8 +99,8 @@ export function useBackend(stack: Stack): void {
 }
 
 /**
- * Returns the passphrase file, creating it if needed. After a destroy, the archived passphrase is reused, so that the
- * stack file's secrets stay readable.
+ * Returns the path of the stack's passphrase file, creating the file if needed. Reuses the passphrase that the last
+ * `destroy` archived, if any, so that the secrets in Pulumi.STACK.yaml can still be decrypted.
  */
 function ensurePassphrase(stack: Stack): string {
     const file = join(stack.folder, "passphrase");

@@ -19,8 +19,8 @@ export interface ClusterMachine extends Login {
 }
 
 /**
- * The configuration of the last completed `pulumi up`, from the stack output `facts`. Older releases saved fewer
- * fields.
+ * The cluster configuration that the last completed `pulumi up` saved in the stack output `facts`. Most fields are
+ * optional, because older versions of pulumi-kubeadm did not save them.
  */
 export type Facts = Pick<ClusterFacts, "clusterName" | "controlPlaneEndpoint"> &
     Partial<Omit<ClusterFacts, "settings">> & { readonly settings?: Partial<ClusterFacts["settings"]> };

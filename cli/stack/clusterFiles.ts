@@ -25,8 +25,8 @@ export function writeClusterFiles(stack: Stack, cluster: Cluster): string {
     };
     if (usesAgent) {
         rmSync(join(folder, "login-key"), { force: true });
-        // The cluster was deployed with the SSH agent. Keep using it, even if the stack file has since been given an
-        // SSH key.
+        // Let ssh use the user's SSH agent, because the cluster was deployed with it. This applies even if an SSH key
+        // has since been added to the stack file.
         revealAgent();
     }
     if (bastion === undefined) {
@@ -66,8 +66,8 @@ export function resultsFolder(stack: Stack, { component }: Pick<Cluster, "compon
 }
 
 /**
- * Formats a path for display: relative if the working directory is the project's folder, otherwise absolute. Both forms
- * work in the shell and in `restoreFrom`.
+ * Formats a path for display: relative if the working directory is the project's folder, otherwise absolute. Either
+ * way, the user can paste the result into a shell command or into the config key `restoreFrom`.
  */
 export function displayPath({ project }: Stack, path: string): string {
     return process.cwd() === project ? relative(project, path) : path;

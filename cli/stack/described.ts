@@ -31,7 +31,9 @@ export interface Described {
      * Present if each machine should have an ownership file, which marks it as used by this cluster (platform `hosts`).
      */
     readonly claimsMachines?: true;
-    /** Present if the cluster is adopted, but the configuration has not been applied to its nodes yet. */
+    /**
+     * Present with `adoption: observe`: the stack has imported an existing cluster, but has not reconfigured its nodes.
+     */
     readonly isObserved?: true;
     readonly unfinishedRotation?: Rotation;
     /** The version of external etcd. */

@@ -50,7 +50,8 @@ export async function findClusterResources(stack: Stack): Promise<{ cluster: Clu
     const all = resourcesInExport(await pulumiOutput(stack, ["stack", "export", "--show-secrets"]));
     const ofStack = { component: undefined, outputs: all.find(({ type }) => type === stackType)?.outputs ?? {} };
     const { outputs, component } = chooseCluster(stack.isProgram ? [ofStack] : clustersIn(all), stack);
-    // The state lists each resource after its parent.
+    // Collect the cluster's component (or stack) and all its descendants. One pass is enough, because the Pulumi state
+    // lists each resource after its parent.
     const urns = new Set<string>();
     for (const { urn, parent = "", outputs: own } of all) {
         if (own === outputs || urns.has(parent)) {
@@ -61,8 +62,8 @@ export async function findClusterResources(stack: Stack): Promise<{ cluster: Clu
 }
 
 /**
- * Parses the current resources from `pulumi stack export`. Outputs hidden by `adminOutputs: false` are merged back into
- * the stack's outputs.
+ * Parses the resources from `pulumi stack export`, except those pending deletion. With `adminOutputs: false`, the admin
+ * credentials are stored in a HiddenOutputs component; this function adds them to the stack's outputs.
  */
 function resourcesInExport(text: string): ExportedResource[] {
     const { deployment } = parseJson(text) as { deployment?: { resources?: readonly ExportedResource[] } | null };

@@ -14,13 +14,16 @@ export interface Inventory {
     /** Each node's settings, by Node name. */
     readonly nodes: ReadonlyMap<string, NodeSettings>;
     readonly sysctls: Readonly<Record<string, string | number>>;
-    /** The revision of the Pulumi state. */
+    /** The stack's revision number: a counter that increases with each `pulumi up` that changes the configuration. */
     readonly serial: number;
     /** Returns the URN of a Pulumi Command. `step` is its resource name, minus the cluster or component prefix. */
     readonly urnOf: (step: string) => string | undefined;
 }
 
-/** Builds the inventory from component inputs in the Pulumi state. Every version of pulumi-kubeadm saves those. */
+/**
+ * Lists the objects and node settings that the cluster should have. Reads them from the inputs of the components in the
+ * Pulumi state, because every version of pulumi-kubeadm saves those inputs.
+ */
 export function inventoryOf(cluster: Cluster, resources: readonly ExportedResource[]): Inventory {
     const { prefix, facts, nodes } = cluster;
     const byName = (type: string): Map<string, ExportedResource> =>
@@ -81,7 +84,8 @@ function releaseObjects(step: string, outputs: object | undefined, isBuiltIn: bo
             ...objectOf(object as Manifest, step),
             path,
             manager: fieldManager,
-            // Edits to Secrets and CRDs are allowed, because MetalLB writes its certificate into them.
+            // Do not report edits to a user's addon as drift. In built-in addons, allow edits only to Secrets and CRDs,
+            // because MetalLB writes its certificate into them.
             allowsEdits: !isBuiltIn || ["Secret", "CustomResourceDefinition"].includes(object.kind),
         }));
 }

@@ -11,8 +11,9 @@ import type { Stack } from "./stack";
 import { pointsAtLoopback, withTunnel } from "./tunnel";
 
 /**
- * Calls `action` with a kubectl binary and the arguments that connect it to the cluster. For speed, it uses the saved
- * kubeconfig unless an SSH tunnel is needed. If Pulumi must be queried instead, `beforePulumi` is called first.
+ * Calls `action` with a kubectl binary and the arguments that connect it to the cluster. For speed, uses the kubeconfig
+ * in `.state/STACK` where possible. Otherwise, for example if an SSH tunnel is needed, calls `beforePulumi` and then
+ * reads the credentials from Pulumi.
  */
 export async function withKubectl<T>(
     stack: Stack,

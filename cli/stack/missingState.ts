@@ -18,8 +18,8 @@ function readCheckpoint(stack: Stack): string {
 }
 
 /**
- * Looks for evidence that a stack without a Pulumi state once had a cluster: a kubeconfig, or encrypted config values.
- * Returns a description of the evidence. Encrypted values do not count after a `destroy`.
+ * Describes the evidence, if any, that a stack without a Pulumi state once had a cluster: a kubeconfig, or encrypted
+ * config values. Ignores encrypted values after a `destroy`, which leaves them in the stack file.
  */
 export function signOfLostState(stack: Stack): string | undefined {
     if (readIfPresent(join(stack.folder, "kubeconfig")) !== "") {

@@ -49,8 +49,8 @@ export function areAbandoned(locks: readonly Lock[], thisHost: string, runs: (pi
 }
 
 /**
- * Removes the pending operations that a killed Pulumi left in its state. This is safe because every script can be
- * rerun. A machine that was being deleted may be gone, so it is marked for replacement.
+ * Removes the pending operations that a killed Pulumi left in its state. This is safe because the script of every
+ * Command resource can be rerun. A machine that was being deleted may be gone, so it is marked for replacement.
  */
 export function withoutPendingOperations(state: ExportedState): ExportedState {
     const { pending_operations: pending = [], ...deployment } = state.deployment ?? {};

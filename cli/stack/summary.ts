@@ -31,8 +31,8 @@ interface StackFile {
 }
 
 /**
- * The Pulumi resource type that identifies each platform. Stack outputs cannot be used for this, because a half-created
- * stack has none.
+ * Maps each platform to the type of its Pulumi component. The deployed platform is detected by looking for these types
+ * in the state, because a half-created stack has no outputs to read it from.
  */
 const platformComponents = [
     ["aws", "kubeadm:platforms:Aws"],
@@ -92,7 +92,7 @@ export function isEncrypted(value: unknown): boolean {
     return isSecret || Object.values(value).some(isEncrypted);
 }
 
-/** The stack output `facts`; undefined if no update has completed. */
+/** Reads the stack output `facts`: the configuration of the last completed `pulumi up`, if there was one. */
 export function factsOfProgram(resources: State["resources"]): Partial<Facts> | undefined {
     return resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.outputs?.facts;
 }

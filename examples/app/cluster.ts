@@ -7,7 +7,8 @@ interface NodeFacts {
     readonly address: string;
 }
 
-// A StackReference copies all outputs into this stack's state. So name a stack of ./access, not the cluster's own.
+// Set the config key `cluster` to a stack of the project in ./access, not to the cluster's own stack. A StackReference
+// copies all outputs into this stack's state, and the cluster's outputs include admin credentials.
 const cluster = new pulumi.StackReference(new pulumi.Config().require("cluster"));
 
 // A StackReference's outputs are untyped, so the callback declares the type.
@@ -29,7 +30,7 @@ export const workers = workerNodes.apply((nodes) => nodes.map(({ name }) => name
 /** The IP addresses at which clients outside the cluster reach the workers. */
 export const workerAddresses = workerNodes.apply((nodes) => nodes.map(({ address }) => address));
 
-/** The part of the cluster's output `apps` that is used here. The output exists only with `ingress` or `storage`. */
+/** The cluster's ingress URL and StorageClass. Empty unless the cluster's config enables `ingress` or `storage`. */
 export const apps = cluster
     .getOutput("apps")
     .apply((found?: { httpUrl?: string; storageClass?: string }) => found ?? {});

@@ -19,11 +19,11 @@ const page = new kubernetes.core.v1.ConfigMap(
     { provider },
 );
 
-// The claim and the Ingress name no class, so they get the cluster's defaults.
+// This PVC and the Ingress below set no class, so they use the cluster's default StorageClass and IngressClass.
 const data = new kubernetes.core.v1.PersistentVolumeClaim(
     "hello",
     {
-        // The volume is created only when a pod needs it.
+        // Do not wait for the PVC to be bound, because its volume is provisioned only when a pod uses it.
         metadata: { annotations: { "pulumi.com/skipAwait": "true" } },
         spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "10Mi" } } },
     },
@@ -57,7 +57,7 @@ new kubernetes.apps.v1.Deployment(
                     ],
                     volumes: [
                         { name: "site", configMap: { name: page.metadata.name, defaultMode: 0o555 } },
-                        // In a cluster without `storage`, the count is lost with the pod.
+                        // Without a StorageClass, use an emptyDir. The visit count is then lost with the pod.
                         apps.apply(({ storageClass }) =>
                             storageClass === undefined
                                 ? { name: "data", emptyDir: {} }

@@ -1,7 +1,7 @@
 #!/bin/sh
 # A CGI script that counts its visits in a file on the volume.
 echo >>/data/visits
-# The header comes from the ingress controller. Only characters of an address are let into the page.
+# The ingress controller sends the client's IP in X-Real-IP. Keep only IP address characters, to prevent HTML injection.
 client=$(printf %s "${HTTP_X_REAL_IP:-}" | tr -cd '0-9a-f.:')
 printf 'Content-Type: text/html; charset=utf-8\r\nCache-Control: no-store\r\n\r\n'
 cat <<PAGE

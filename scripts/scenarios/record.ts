@@ -12,9 +12,12 @@ export interface Result {
     readonly date: string;
     readonly tests: number;
     readonly minutes: number;
-    /** The options with which the run skipped tests, such as `E2E_KILLS=0`. */
+    /** The environment variables that made the run skip tests, such as `E2E_KILLS=0`. */
     readonly reducedBy?: string;
-    /** Set by --unaffected if the source changed after this run: the new source hash, and why no rerun is needed. */
+    /**
+     * Set by the flag --unaffected, which declares that later source changes do not require a rerun. Holds the hash of
+     * the changed source, and the reasons given.
+     */
     readonly unaffected?: { readonly tree: string; readonly reasons: readonly string[] };
 }
 

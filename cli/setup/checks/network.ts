@@ -64,7 +64,8 @@ function conflict(subnet: Subnet, networks: Networks): string | undefined {
     if (router !== undefined) {
         return `contains this computer's gateway ${router}`;
     }
-    // An existing route that is at least as specific as the subnet would take the machines' traffic.
+    // Report an overlapping route that is at least as specific as the subnet. Traffic for the machines would follow
+    // that route instead of reaching the Docker network.
     const narrower = routesTo(subnet, networks).find(({ to }) => parseSubnet(to).prefix >= subnet.prefix);
     return narrower && `overlaps the route to ${narrower.to} on ${narrower.device}`;
 }

@@ -40,7 +40,7 @@ export function convert(documents: readonly SourceDocument[]): Conversion {
     const assigned = assignments
         .map(({ to, value }) => to.reduceRight<unknown>((inner, key) => ({ [key]: inner }), value) as Settings)
         .reduce(mergeSettings, {});
-    // The default pod network, flannel, needs kube-proxy.
+    // If kube-proxy is disabled, also set `cni: none`, because the default CNI plugin, flannel, needs kube-proxy.
     const config = assigned["kubeProxyMode"] === "none" ? { ...assigned, cni: "none" } : assigned;
     return {
         config,
@@ -63,8 +63,8 @@ function mapFields(fields: SourceDocument["fields"], mappings: Mappings, prefix:
     return Object.entries(fields).flatMap(([name, value]) => {
         const field = `${prefix}${name}`;
         const isListed = Object.hasOwn(mappings, field);
-        // kubeadm treats its own empty fields as unset, so skip them. In the settings of other components an empty
-        // value can be meaningful, such as the kubelet's `resolvConf: ""`, so it is kept.
+        // Skip empty kubeadm fields, which kubeadm treats as unset. Keep empty values in the settings of other
+        // components, where they can be meaningful, such as the kubelet's `resolvConf: ""`.
         if (value === null || (isListed && (value === "" || isDeepStrictEqual(value, {})))) {
             return [];
         }

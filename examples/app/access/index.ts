@@ -2,11 +2,12 @@ import * as pulumi from "@pulumi/pulumi";
 
 type Outputs = Readonly<Record<string, unknown>>;
 
-/** Publishes what an app needs of a cluster, under the same names as the cluster's stack. */
+/** Re-exports only those outputs of the cluster's stack that an app needs, under the same output names. */
 export = async (): Promise<Outputs> => {
     const config = new pulumi.Config();
     const [cluster, entry] = [config.require("cluster"), config.require("entry")];
-    // A StackReference would copy all outputs into this stack's state. This function of the engine stores nothing.
+    // Read the cluster's outputs with a built-in Pulumi function that stores nothing. A StackReference would copy all
+    // of them, including the admin credentials, into this stack's state.
     const result: unknown = await pulumi.runtime.invoke("pulumi:pulumi:readStackOutputs", { name: cluster });
     const { kubeconfigs, controlPlaneEndpoint, nodes, apps } = fieldsOf(fieldsOf(result)["outputs"]);
     const kubeconfig: unknown = pulumi.runtime.unwrapRpcSecret(fieldsOf(kubeconfigs)[entry]);
@@ -18,7 +19,7 @@ export = async (): Promise<Outputs> => {
     return { kubeconfig: pulumi.secret(kubeconfig), controlPlaneEndpoint, nodes, apps };
 };
 
-/** The fields of a map that may be missing, or wrapped as a secret. */
+/** Unwraps a map that may be a Pulumi secret. Returns {} if the map is missing. */
 function fieldsOf(map: unknown): Outputs {
     return (pulumi.runtime.unwrapRpcSecret(map) ?? {}) as Outputs;
 }
