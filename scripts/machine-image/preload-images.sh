@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Fills an empty containerd store from a ready one without copying its files: databases are copied, all else is linked.
+# Usage: preload-images.sh FROM TO
+# Fills the empty containerd image store TO from the store FROM. Copies only the databases, and symlinks the image data.
 set -o errexit -o nounset -o pipefail
 
 from=$(readlink -f "$1")
@@ -13,5 +14,5 @@ for snapshot in "$from/$snapshots/snapshots"/*; do
 done
 mkdir -p "$to/io.containerd.content.v1.content/ingest"
 cp -as "$from/io.containerd.content.v1.content/blobs" "$to/io.containerd.content.v1.content/"
-# Last, since containerd and this unit take its presence for a complete store.
+# Copy the metadata database last: once it exists, containerd and preload-images.service treat the store as complete.
 cp -a "$from/io.containerd.metadata.v1.bolt" "$to/"
