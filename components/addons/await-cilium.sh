@@ -7,8 +7,8 @@ main() {
   local state=""
   wait_for_api
   phase "waiting for the Cilium agent on each node"
-  # The second pattern matches the OnDelete update strategy. It has no rollout to wait for, because the user restarts
-  # the agents.
+  # kubectl prints "only available for RollingUpdate" if the update strategy is OnDelete. In that case stop waiting,
+  # because the user restarts the agents.
   until [[ $state == *"successfully rolled out"* || $state == *"only available for RollingUpdate"* ]]; do
     wait_for "$node_limit_seconds" "the next Cilium agent to be ready" differs_from "$state" || explain
     state=$LAST_SEEN

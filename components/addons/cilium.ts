@@ -49,7 +49,7 @@ export class Cilium extends ReleaseAddon {
 
     /**
      * Waits for the rollout of the Cilium agents, after all nodes have joined. Waiting earlier could hang after an etcd
-     * restore, which brings back Node objects before their machines rejoin.
+     * restore: the snapshot contains Nodes whose machines have not rejoined yet, so their agents cannot start.
      */
     awaitAgents(members: readonly pulumi.Resource[]): void {
         new RemoteScript(

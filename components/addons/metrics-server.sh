@@ -37,8 +37,8 @@ remove() {
   kubectl delete --ignore-not-found --wait=false --filename - >/dev/null <<<"$1"
 }
 
-# Whether the APIService can be registered: a metrics-server pod is ready, or no node is Ready to run one. Registering
-# too early would block the deletion of namespaces.
+# Whether the APIService can be registered: a metrics-server pod is ready, or no node is Ready to run one. Registration
+# waits for this, because an unavailable APIService blocks the deletion of namespaces.
 has_metrics() {
   local pods
   has_ready_node || return 0

@@ -1,7 +1,7 @@
 import { yamlDocument } from "../../base/yamlDocument";
 
-// The first label makes the kube-dns Service and users' NetworkPolicies select these pods. The second distinguishes
-// them from the pods of kubeadm's CoreDNS Deployment.
+// `k8s-app` makes the kube-dns Service and users' NetworkPolicies select the per-node CoreDNS pods.
+// `pulumi-kubeadm/dns` distinguishes them from the pods of kubeadm's CoreDNS Deployment.
 const labels = { "k8s-app": "kube-dns", "pulumi-kubeadm/dns": "node" };
 
 /** The strategic merge patch that turns a copy of kubeadm's CoreDNS Deployment into a DaemonSet. */

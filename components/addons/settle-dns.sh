@@ -62,8 +62,8 @@ dns_is_ready() {
 # reach the API server's Service.
 explain_dns() {
   local seen=$LAST_SEEN broken
-  # Unschedulable pods cause only a warning. Pending pods without a scheduler message mean that the scheduler is down,
-  # which is an error.
+  # Only warn if the scheduler reports that the pods fit on no node. If they have neither a node nor such a report, the
+  # scheduler is down, so fail below.
   if [[ $seen == *" on : "[0-9]* && $seen != *" on "[a-z0-9]* ]]; then
     echo "$NODE: DNS is unavailable, because the CoreDNS pods cannot be scheduled: ${seen%%$'\n'*}"
     return

@@ -143,7 +143,7 @@ function deployment(args: TraefikArgs): KubernetesObject {
         metadata,
         spec: {
             replicas: args.replicas,
-            // An old pod stops only after the load balancer has noticed the new one.
+            // During a rollout, keep the old pod running until the load balancer has had time to notice the new one.
             minReadySeconds: args.drainSeconds,
             strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
             selector: { matchLabels: labels },
@@ -158,8 +158,9 @@ function container(args: TraefikArgs): object {
         name: "traefik",
         image: args.image,
         args: traefikFlags(args),
-        // Traefik passes its health check before it has loaded its routes, so several successes are required. The pod
-        // must stay ready while it drains, or kube-proxy would drop the connections that still arrive.
+        // `successThreshold` delays readiness, because Traefik passes its health check before it has loaded its routes.
+        // `failureThreshold` keeps a terminating pod ready for `drainSeconds`. Otherwise kube-proxy would drop the
+        // connections that still arrive.
         readinessProbe: {
             httpGet,
             periodSeconds: 1,

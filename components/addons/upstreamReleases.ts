@@ -67,7 +67,8 @@ export function metallbRelease(addresses: readonly string[], usesControlPlanes: 
             { apiVersion, kind: "IPAddressPool", metadata, spec: { addresses, avoidBuggyIPs: true } },
             { apiVersion, kind: "L2Advertisement", metadata, spec: { ipAddressPools: [metadata.name] } },
         ],
-        // If the pool were deleted, MetalLB would unassign the Services' addresses, and later assign different ones.
+        // Never delete the IPAddressPool: MetalLB would unassign the Services' addresses, and later assign different
+        // ones.
         retainedKinds: ["IPAddressPool"],
         overrides: [
             // Omit the placeholder caBundle. MetalLB overwrites it, which would look like a manual edit.

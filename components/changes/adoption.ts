@@ -5,8 +5,8 @@ import { keyVersionOf } from "./encryption";
 import { machineChanges, replacedNodes } from "./replacements";
 
 /**
- * What the stack output `facts` records about an imported cluster (ADR 36). These fields are kept even if the user
- * removes the config key `adoption`.
+ * Computes the fields of the stack output `facts` that describe an adopted cluster: one that existed before this stack
+ * took it over (ADR 36). They are kept even if the user removes the config key `adoption`.
  */
 export function adoptionFacts(
     wanted: ClusterConfig["adoption"],
@@ -26,9 +26,9 @@ export function adoptionFacts(
 }
 
 /**
- * Validates the config key `adoption`. `hasClaims` is true if this stack already owns machines, even if the update that
- * took them over was interrupted. `adoption: observe` is then refused: the stack would release those machines, and
- * releasing a machine resets it.
+ * Validates the config key `adoption`. `hasClaims` is true if the Pulumi state has resources that reserve machines for
+ * this cluster, even from an interrupted update. `adoption: observe` is then refused, because Pulumi would delete those
+ * resources, and deleting one resets its machine.
  */
 export function adoptionProblems(
     wanted: ClusterConfig["adoption"],

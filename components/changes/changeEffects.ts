@@ -110,8 +110,8 @@ function onRemainingNodes(before: ClusterFacts, after: ClusterFacts, change: Cha
 }
 
 /**
- * How restarting the API servers affects clients. That depends on how many control planes exist both before and after
- * this `pulumi up`, since only those can serve requests in the meantime.
+ * How restarting the API servers affects clients: a pause if this `pulumi up` keeps at least two of the existing
+ * control planes, otherwise an outage. Only those control planes can serve requests while another restarts.
  */
 function apiServerRestart(before: ClusterFacts, after: ClusterFacts): Pick<Impact, "api"> {
     return { api: staying(before.controlPlaneNodes, after.controlPlaneNodes).length > 1 ? "pause" : "outage" };

@@ -24,8 +24,8 @@ import { describeProxy, type HttpProxy } from "../machine/httpProxy";
 import { proxyOf } from "../../config/proxy";
 
 /**
- * The version of this program's resource layout in the Pulumi state. Increase it when adding a resource that an older
- * release would delete, so that the older release refuses the stack.
+ * The version of this program's resource layout in the Pulumi state. Increase it when adding a resource that older
+ * versions of pulumi-kubeadm would delete. They then refuse to update the stack.
  */
 export const stateFormat = 4;
 
@@ -63,7 +63,10 @@ export interface ClusterFacts
     readonly keys?: Fingerprints;
     /** The latest key rotation; absent if none was ever started. */
     readonly rotation?: CountedRotation;
-    /** The adoption mode of an imported cluster. Absent if this stack created the cluster. */
+    /**
+     * Set only if this stack took over an existing cluster. `observe` leaves the nodes unmanaged; `manage` manages
+     * them.
+     */
     readonly adoption?: "observe" | "manage";
     /** The machines that were already part of the cluster when it was adopted. */
     readonly adopted?: readonly string[];
@@ -95,7 +98,7 @@ export interface ClusterFacts
     readonly httpProxy?: HttpProxy;
     /** For each node, the date on which `pulumi up` last triggered the renewal of its certificates. */
     readonly renewals: Readonly<Record<string, string>>;
-    /** A lower bound for the issue dates of the workers' serving certificates. Absent if there are no workers. */
+    /** No worker's kubelet serving certificate was issued before this date. Absent if there are no workers. */
     readonly workerCertificatesIssued?: string;
     /** For each node, the machine that received its join token, and when. Saved when `pulumi up` completes. */
     readonly admissions?: Readonly<Record<string, Admission>>;
@@ -167,7 +170,7 @@ function settingsByPool<Key extends "kubelet" | "containerd">(
  * Parses the stack output `facts`. Returns undefined if no `pulumi up` has completed, or if the output is not readable.
  */
 export function parseFacts(output: unknown): ClusterFacts | undefined {
-    // Defaults for the fields that older releases did not save.
+    // Defaults for the fields that older versions of pulumi-kubeadm did not save.
     const none = {
         ...pick(
             defaults,

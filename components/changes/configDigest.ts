@@ -18,7 +18,7 @@ const ignored: readonly string[] = [
 
 /**
  * A hash of the configuration, used to detect changes. It is an HMAC because the configuration contains passwords.
- * Default values are left out, so that adding a config key in a new release does not change the hash.
+ * Default values are left out, so that a config key added by a new pulumi-kubeadm version does not change the hash.
  * Pass `releases` to also hash the files listed in the config keys `charts` and `manifests`.
  */
 export function configDigest(

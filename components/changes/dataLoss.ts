@@ -1,6 +1,6 @@
 import type { Impact } from "../../config/effects";
 
-/** The kinds of machine that hold data. */
+/** The kinds of machine that hold data. `member` is an external etcd member. */
 export type MachineKind = "member" | "controlPlane" | "worker";
 
 /**

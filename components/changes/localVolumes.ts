@@ -38,7 +38,8 @@ export function localClaims({ volumes, nodes, mounts }: Storage, node: string): 
         const requirements = (nodeAffinity?.required?.nodeSelectorTerms ?? [])
             .flatMap(({ matchExpressions = [], matchFields = [] }) => [...matchExpressions, ...matchFields])
             .filter(({ operator }) => operator === "In");
-        // Node-local CSI drivers use their own label keys, with the Node's name as the value.
+        // Match the Node's name under any label key, because node-local CSI drivers use their own keys in a volume's
+        // node affinity.
         const isPinned = requirements.some(({ values = [] }) =>
             values.some((value) => value === node || value === labels[hostname]),
         );

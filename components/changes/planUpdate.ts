@@ -55,8 +55,8 @@ export async function planUpdate(
         if (after.adoption === undefined) {
             return { ...change, approval: firstApproval };
         }
-        // Increment the cluster's revision number (`serial`). Any stack that managed the cluster before this adoption
-        // is then rejected as outdated.
+        // Start one above the state revision number (`serial`) that is stored in the cluster. If another stack managed
+        // the cluster before, its updates are then refused, because its Pulumi state has a lower number.
         const { serial, conversions } = await verifyAdoption(config, after, given, opts);
         return { ...change, after: { ...after, conversions }, approval: { ...firstApproval, serial: serial + 1 } };
     }

@@ -95,8 +95,8 @@ export function replacementRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses to replace so many nodes that `pulumi up` would deadlock. Each node that is waiting for its turn occupies one
- * of Pulumi's --parallel slots, and the replacement in progress needs a free slot.
+ * Refuses to replace so many nodes that `pulumi up` would deadlock. Each replacement that waits for an earlier one
+ * occupies one of Pulumi's --parallel slots, and the replacement in progress needs a free slot.
  */
 export function parallelismRules(before: Cluster, after: Cluster, parallelism: number): string[] {
     const { surges } = platforms[after.platform];
@@ -116,7 +116,8 @@ function lossRules(before: Cluster, after: Cluster): string[] {
     const [moved, resized] = [movedNodes(before, after), resizedNodes(before, after)];
     const keyOf = (name: string): string =>
         moved.includes(name) ? "hosts" : resized.includes(name) ? platforms[after.platform].sizeKey : "replace";
-    // Allow replacing a machine that was lost during an upgrade: the upgrade cannot finish without it.
+    // Replacing a machine during an upgrade is normally refused. Allow it for a lost machine, or the upgrade could
+    // never finish. The user marks a machine as lost by both changing it in `hosts` and adding it to `replace`.
     const isLost = (name: string): boolean =>
         moved.includes(name) && after.replace.includes(name) && !before.replace.includes(name);
     const blocked = requested.filter((name) => !isLost(name));

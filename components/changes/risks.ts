@@ -1,4 +1,7 @@
-/* Objects in the cluster that endanger the next change. `status` and the checks before an upgrade share these rules. */
+/*
+ * Finds Kubernetes objects that could disrupt an update, such as a PodDisruptionBudget that blocks drains. Used by
+ * `npm run status` and by the pre-upgrade checks.
+ */
 import { minorOf } from "../../base/kubernetes";
 import { compareVersions } from "../../config/values/version";
 import { quote } from "../machine/script";
@@ -133,7 +136,8 @@ function budgetRisk({ metadata: { namespace = "", name, ownerReferences }, spec,
     if (status.disruptionsAllowed > 0 || !protectsPods) {
         return [];
     }
-    // Unlike most object names, a PodDisruptionBudget's name may contain shell metacharacters.
+    // Quote the name for the shell if needed. Unlike most object names, a PodDisruptionBudget's name may contain shell
+    // metacharacters.
     const argument = /^[\w.-]+$/.test(name) ? name : quote(name);
     return [
         {

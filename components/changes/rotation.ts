@@ -58,8 +58,9 @@ function newKeyRules(from: Rotation | undefined, after: ClusterFacts, newKey: nu
 }
 
 /**
- * The rotation phases that may come next. Machines must be at most one phase apart, so an interrupted phase can only be
- * completed or reverted. An interrupted change from `sign` to `finish` cannot be reverted.
+ * The key rotation phases that the user may switch to. The order is `trust`, `sign`, `finish`. Machines must be at most
+ * one phase apart, so an interrupted phase can only be completed or reverted. An interrupted change from `sign` to
+ * `finish` cannot be reverted.
  */
 function allowedPhases(saved: RotationRecord | undefined, isComplete: boolean): Rotation[] {
     const current = saved?.to ?? neverRotated;

@@ -62,9 +62,9 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
     const lost = Object.keys(keys).filter((name) => state.keys[name] !== keys[name]);
     throwAll("this change", lost.length === 0 ? [] : [lostKeysProblem(lost)]);
 
-    // Treat enabling `deletionProtection` as a change, so that older copies of the Pulumi state, which lack the
-    // protection, are rejected as outdated. Disabling it is not treated as a change, because it must be possible even
-    // if the cluster is unreachable.
+    // Enabling `deletionProtection` counts as a change, which raises the state's revision number. Older copies of the
+    // Pulumi state, which lack the protection, are then rejected as outdated. Disabling it does not count, because that
+    // must work even if the cluster is unreachable.
     const isChanged =
         configDigest(config, after, state.encryptionSeed, update.releases) !== state.digest ||
         (config.deletionProtection && before.deletionProtection !== true);

@@ -39,8 +39,9 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     const { clusterName, controlPlaneEndpoint, controlPlaneNodes, restore } = facts;
     const { byName, output, text } = reader(resources, clusterName);
     const { sources, fingerprints, record } = savedKeys(resources, clusterName);
-    // A key rotation replaces some resources with differently named ones. Prefer the resource from the last completed
-    // rotation phase. If an interrupted update has already deleted it, use the resource from the interrupted phase.
+    // Finds the current name of a key or certificate resource; the name changes with each key rotation. Try the name
+    // from the last completed rotation phase first. If an interrupted update has deleted that resource, use the name
+    // from the interrupted phase.
     const existing = (name: string, versionOf: typeof signingVersion): string =>
         [facts.rotation, record?.to]
             .map((rotation) => versioned(name, versionOf(rotation ?? neverRotated)))
@@ -72,7 +73,9 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     };
 }
 
-/** Reads each generation of cryptographic keys from the Pulumi state, including partly created ones. */
+/**
+ * Reads all sets of cryptographic keys from the Pulumi state, even partly created ones. Each key rotation adds a set.
+ */
 export function savedKeys(resources: Resources, clusterName: string): SavedKeys {
     const { text } = reader(resources, clusterName);
     const stashed = (name: string): unknown =>
@@ -103,10 +106,7 @@ export function hasClaims(resources: Resources, prefix: string): boolean {
     );
 }
 
-/**
- * Whether the Pulumi state records that `kubeadm init` has run or, in an adopted cluster, that the existing Nodes were
- * annotated.
- */
+/** Whether the Pulumi state records that `kubeadm init` has run. In an adopted cluster, adopt-nodes.sh runs instead. */
 export function isInitialized(resources: Resources, clusterName: string): boolean {
     return reader(resources, clusterName).byName.has(`${clusterName}-init`);
 }

@@ -145,8 +145,8 @@ function controlPlaneRules(before: ClusterFacts, after: ClusterFacts): string[] 
 }
 
 /**
- * Refuses to add control planes while also removing a file, such as an audit policy, that a current flag refers to. New
- * control planes start with the current flags, and would not have that file.
+ * Refuses to add control planes while also removing a file, such as an audit policy, that a control plane flag refers
+ * to. A new control plane first starts with the cluster's old flags, but would not have that file.
  */
 function flagFileRules(before: ClusterFacts, after: ClusterFacts): string[] {
     const replaced = replacedNodes(before, after);

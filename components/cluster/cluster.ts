@@ -26,7 +26,7 @@ export class Cluster extends pulumi.ComponentResource {
     readonly caCertificate: pulumi.Output<string>;
     readonly caCertHash: pulumi.Output<string>;
     readonly nodes: pulumi.Output<NodeFacts[]>;
-    /** Resolves when every node has joined and is Ready. */
+    /** Resolves when every node has joined and is Ready. Unlike `joined`, its value is always known in a preview. */
     readonly completed: pulumi.Output<unknown>;
     /** Resolves when every node has joined and is Ready. Its value is unknown in a preview that adds a node. */
     readonly joined: pulumi.Output<unknown>;

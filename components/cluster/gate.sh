@@ -29,8 +29,9 @@ refuse_downgrade() {
     "set kubernetesVersion to $newest, and run \`pulumi up\` again to finish the upgrade"
 }
 
-# Whether all kubelets and API servers run KUBERNETES_VERSION or older. Ignores the nodes of autoscaling pools, because
-# they are upgraded last and are not replaced when an etcd snapshot is restored.
+# Whether all kubelets and API servers run KUBERNETES_VERSION or older. Ignores the nodes of autoscaling pools. They are
+# upgraded last, so they are never ahead in an upgrade. And an etcd restore does not replace them, so they may be newer
+# than the restored cluster.
 nothing_is_newer() {
   local kubelets servers
   kubelets=$(kubectl get nodes --selector '!pulumi-kubeadm/pool' \

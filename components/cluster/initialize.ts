@@ -26,7 +26,10 @@ export interface Initialized {
     readonly etcd: Etcd | undefined;
     /** The resource that runs `kubeadm init`. Its presence in the Pulumi state marks the cluster as initialized. */
     readonly record: pulumi.Resource;
-    /** True if no `pulumi up` has completed yet and `kubeadm init` ran with the current configuration. */
+    /**
+     * True if this is a new cluster and `kubeadm init` ran with the current configuration. Nodes then need no
+     * reconfiguration after they join.
+     */
     readonly isUpToDate: Promise<boolean>;
 }
 
@@ -86,7 +89,7 @@ function workerPools(args: PhaseArgs): WorkerPool[] {
         });
 }
 
-/** Returns the saved record of the machine's admission to the cluster. For a new machine, creates one dated `now`. */
+/** Returns the saved record of when this machine was allowed to join. For a new machine, creates one dated `now`. */
 export function admissionOfMachine(
     machine: Machine,
     { admissions, now, keyVersion }: ClusterArgs,

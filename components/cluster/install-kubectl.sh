@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs kubectl on the admin machine: the load balancer, the bastion, or the host named `admin`.
+# Installs kubectl on the machine that manages the cluster: the load balancer, the bastion, or the host named `admin`.
 
 main() {
   one_at_a_time

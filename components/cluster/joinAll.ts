@@ -31,8 +31,8 @@ export function joinAll(
     { controlPlanes, pools, isUpToDate }: Initialized,
     { gate, runningEtcd, removalMarker, clusterSteps, dependsOn }: JoinOrder,
 ): JoinedNodes {
-    // In a new cluster that was initialized with the current configuration, nodes need no reconfiguration after
-    // joining, so they do not wait for each other.
+    // The resources that a node waits for before it is reconfigured. `step` belongs to the node ahead of it. Skip
+    // `step` if `kubeadm init` just ran with the current configuration, because no node needs reconfiguring then.
     const after = (step = gate) => [gate, ...runningEtcd, isUpToDate.then((isFinal) => (isFinal ? gate : step))];
     const joined = controlPlanes.map((node, index) => {
         const ahead = controlPlanes[index - 1];
@@ -40,7 +40,8 @@ export function joinAll(
         return node.join({ removalMarker, dependsOn: [...clusterSteps, ...dependsOn], settlesAfter });
     });
     const members = controlPlanes.flatMap(({ member }) => member ?? []);
-    // Install admit.sh even if no workers are configured, because it is also needed to remove the last worker.
+    // Install admit.sh, the script that adds and removes Nodes, even if no workers are configured. This update may
+    // still have to remove the last worker.
     const stored = storeAdmit(`${name}-worker-scripts`, context, { parent });
     const beforeWorkers = [...dependsOn, stored, context.admin.resource];
     const rollouts = pools.map((pool) =>

@@ -31,8 +31,8 @@ export function manageNodes(phase: PhaseArgs, kubectl: pulumi.Resource): Managed
     const { name, parent, config, platform, context, machines, exists } = phase;
     const balancers = loadBalancers(phase);
     platform.whenBalancing?.(balancers);
-    // Node removals depend on the `removalMarker` resource, and a replacement machine may wait for the old node's
-    // removal. So in an existing cluster, making the marker depend on the machines would create a cycle.
+    // Make `removalMarker` depend on the machines only in a new cluster. In an existing one that would create a cycle:
+    // a replacement machine may wait for the old node's removal, and that removal depends on the marker.
     const markerDependencies = exists ? [] : platform.machines.map(({ resource }) => resource);
     const marker = removalMarker(`${name}-evictions`, phase.data, markerDependencies, { parent });
     const initialized = initialize(phase, marker);

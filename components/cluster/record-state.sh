@@ -7,7 +7,7 @@ main() {
   local serial
   phase "checking that the Pulumi state is up to date"
   if [[ ${1:-} == delete ]]; then
-    # A cluster that does not answer can still be destroyed.
+    # Skip the check if the API server does not answer, so that a broken cluster can still be destroyed.
     serial=$(recorded_serial kubectl_once 2>/dev/null) || return 0
     refuse_outdated_state "$serial"
     return

@@ -21,7 +21,7 @@ const installChart = new Script(
     "pinned.sh",
 );
 
-/** The I/O operations that are needed to install or remove a release. */
+/** The I/O operations that are needed to install or remove a Helm chart or a set of manifests. */
 export interface AdminClient {
     /** Returns kubectl's stdout, or throws with its stderr. `objects` are passed as `--filename -`. */
     kubectl(args: readonly string[], objects?: readonly KubernetesObject[]): Promise<string>;
@@ -66,8 +66,8 @@ export function adminClient(
             KUBECONFIG_TEXT,
         });
     const downloading = (files: readonly PinnedFile[]): Values => ({
-        // NODE determines which lock a script takes. Use the machine's name, so that only one script at a time
-        // downloads files on that machine.
+        // Scripts with the same NODE value share a lock. Set it to the machine's name, so that only one script at a
+        // time downloads files on that machine.
         NODE: admin.name,
         PINS: files.map(({ sha256 }) => sha256),
         ...downloadValues({ ...access, downloads: [...helmDownloads, ...fileDownloads(files)] }),

@@ -11,7 +11,10 @@ import { waitUntilReady } from "./waitUntilReady";
 const starting = /failed calling webhook|no matches for kind|could not find the requested resource/;
 const conflict = /Apply failed with \d+ conflict/;
 
-/** Applies a release's objects and returns them. Prunes obsolete objects only after the workloads are ready. */
+/**
+ * Applies a set of manifests and returns their objects. Objects that are no longer in the manifests are deleted, but
+ * only after the workloads are ready.
+ */
 export async function applyManifests(
     release: ManifestRelease,
     records: readonly ReleaseRecord[],

@@ -51,7 +51,7 @@ export class ClusterApi {
         }
     }
 
-    /** Reads the ConfigMaps that track what each release has applied, oldest first. */
+    /** Reads the ConfigMaps that record each installed chart or set of manifests, oldest first. */
     async records(): Promise<ReleaseRecord[]> {
         const flags = [
             "--namespace",

@@ -16,7 +16,7 @@ main() {
   # one_at_a_time locks out other scripts on this machine. Use a subshell to release the lock after the downloads.
   (one_at_a_time && place_chart "$chart")
   phase "applying the chart"
-  # Helm refuses to upgrade while an interrupted run has left a pending revision.
+  # Delete any pending Helm revision that an interrupted run left behind. Helm refuses to upgrade while one exists.
   kubectl --namespace "$NAMESPACE" delete secrets \
     --selector "owner=helm,name=$RELEASE,status in (pending-install,pending-upgrade,pending-rollback)" >/dev/null
   upgrade "$chart"

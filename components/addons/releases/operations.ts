@@ -8,7 +8,7 @@ import type { ReleaseRecord } from "./ownership";
 import type { Release } from "./release";
 import { redact } from "./render";
 
-/** Installs or upgrades a release, and returns its objects. */
+/** Installs or upgrades a Helm chart or a set of manifests, and returns its Kubernetes objects. */
 export async function installRelease(release: Release, client: AdminClient): Promise<Located[]> {
     const api = new ClusterApi(client);
     try {

@@ -1,4 +1,4 @@
-/* Decides which objects a release may change or delete. */
+/* Decides which Kubernetes objects a release (a Helm chart or a set of manifests) may change or delete. */
 import { compareVersions } from "../../../config/values/version";
 import { crdKind, groupKind, idOf, type KubernetesObject, without } from "./objects";
 import { fieldManager, ownerKey } from "./release";
@@ -17,7 +17,7 @@ export interface ReleaseRecord {
     readonly isInstalled?: boolean;
 }
 
-/** Deleting one of these would delete the user's objects or data. */
+/** Kinds that are kept when an addon is removed, because deleting them would delete the user's objects or data. */
 const retainedKinds = [`${crdKind}.apiextensions.k8s.io`, "Namespace.", "PersistentVolumeClaim.", "PersistentVolume."];
 const builtInGroups = /^([^.]*$|(\w+|rbac\.authorization|flowcontrol\.apiserver)\.k8s\.io\/)/;
 export const keepAnnotation = "helm.sh/resource-policy";
@@ -35,14 +35,15 @@ export function foreignObjects(
     const owners = new Map(records.flatMap((record) => record.objects.map((object) => [idOf(object), record.name])));
     return live.filter((object) => {
         const [recorded, marked] = [owners.get(idOf(object)), object.metadata.annotations?.[ownerKey]];
-        // An object left over from a removed release can be reused, unless another installer has taken it over.
+        // An object that has our owner annotation but is in no record was left behind by a removed addon. It can be
+        // reused, unless another tool has taken it over.
         return marked === undefined || (recorded === undefined ? hasOtherManager(object) : recorded !== name);
     });
 }
 
 function hasOtherManager({ kind, metadata: { managedFields = [] } }: KubernetesObject): boolean {
-    // Only a write to a CRD's `versions` indicates that another installer has taken over. Other writes, such as to a
-    // PVC or to a CRD's `conversion`, are routine.
+    // Count another field manager only if it has written a CRD's `versions`, which shows that another tool now installs
+    // the CRD. Other writes, such as to a PVC or to a CRD's `conversion`, are routine.
     return (
         kind === crdKind &&
         managedFields.some(

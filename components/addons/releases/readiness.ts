@@ -23,7 +23,7 @@ interface Workload {
 
 export const workloadKinds: readonly string[] = ["Deployment", "DaemonSet", "StatefulSet"];
 
-/** Whether an update waits for an object of this kind. */
+/** Whether `pulumi up` waits for an object of this kind to become ready. */
 export function isAwaited({ apiVersion, kind }: KubernetesObject): boolean {
     return kind === "GatewayClass" || (apiVersion === "apps/v1" && workloadKinds.includes(kind));
 }
@@ -60,8 +60,8 @@ export function pendingReason(live: KubernetesObject): string | undefined {
 }
 
 /**
- * Returns the nodes that are down or cordoned, as the likely cause of unfinished rollouts. Returns an empty list if
- * they cannot be the only cause: a workload has no available pod, or its missing pods outnumber those nodes.
+ * Returns the nodes that are down or cordoned, if they can explain why the `pending` workloads are not ready. Returns
+ * an empty list if a workload has no available pod, or is missing more pods than there are such nodes.
  */
 export function blockingNodes(pending: readonly KubernetesObject[], nodes: readonly KubernetesObject[]): string[] {
     const away = nodes.filter(

@@ -23,8 +23,8 @@ export interface ChartRelease extends Common {
     /** Sets of Helm values. Later sets override earlier ones. */
     readonly values: readonly Readonly<Record<string, unknown>>[];
     /**
-     * Relaxes two checks for Cilium: its Helm release may lack the `ownerKey` label, and a mirror may have repackaged
-     * its chart, which changes the checksum.
+     * Skips two checks for Cilium. An existing Helm release is upgraded even if it lacks the `ownerKey` label. A chart
+     * from a mirror need not match the pinned checksum, because the mirror may have repackaged it.
      */
     readonly isCilium?: true;
 }
@@ -36,7 +36,7 @@ export interface ManifestRelease extends Common {
     readonly overrides?: readonly Override[];
     /** Kinds that are never deleted, in addition to CRDs, namespaces, PVCs and PVs. */
     readonly retainedKinds?: readonly string[];
-    /** Skips the release instead of failing if someone else has installed one of its objects. */
+    /** If someone else has already installed one of the objects, skip this addon instead of failing. */
     readonly yieldsToOthers?: true;
     /** The IngressClass or StorageClass to mark as default on installation, unless the cluster has a default. */
     readonly defaultClass?: DefaultClass;

@@ -41,7 +41,8 @@ export class ReleaseAddon extends pulumi.ComponentResource {
 
     constructor(name: string, args: ReleaseAddonArgs, opts?: pulumi.ComponentResourceOptions) {
         const { releaseName, context, dependsOn } = args;
-        // Pass the release as JSON, or Pulumi would copy every object of a large manifest while it looks for outputs.
+        // Serialize the release to a JSON string. Pulumi searches plain objects for nested Outputs, and would copy
+        // every object of a large manifest to do so.
         const release = withoutDependencies(
             pulumi.Output.isInstance(args.release)
                 ? args.release.apply((known) => JSON.stringify(known))

@@ -28,8 +28,8 @@ function withField(target: unknown, [key, ...rest]: Override["path"], value: unk
 }
 
 /**
- * Replaces `${NAME}` only inside strings, so a secret cannot change the object's structure. Skips the object's name and
- * namespace, because they are stored in the Pulumi state.
+ * Replaces each `${NAME}` with its secret. Only string values are changed, so a secret cannot alter the object's
+ * structure. The object's name and namespace are left alone, because they are stored in the Pulumi state.
  */
 function withSecrets(object: KubernetesObject, secrets: Release["secrets"]): KubernetesObject {
     const inserted = JSON.parse(JSON.stringify(object), (_, value: unknown) =>

@@ -57,7 +57,7 @@ async function withClient<T>(access: BucketAccess, action: (client: s3.S3, sdk: 
     const { endpoint, region = defaultRegion, ca, login } = access;
     // Silence the SDK's warning that it will drop this Node.js version. The pinned SDK release still supports it.
     process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
-    // Load the S3 SDK only when it is needed. Pulumi runs the program as CommonJS.
+    // Load the S3 SDK only when it is needed. Use `require`, because Pulumi runs the program as CommonJS.
     // eslint-disable-next-line @typescript-eslint/no-require-imports
     const sdk = require("@aws-sdk/client-s3") as typeof s3;
     const client = new sdk.S3({
