@@ -88,7 +88,7 @@ export function callApi(
     return new Promise((resolve, reject) => {
         const headers = patch === undefined ? {} : { "content-type": "application/merge-patch+json" };
         const signal = AbortSignal.timeout(limitMilliseconds);
-        // The cluster CA may be an intermediate CA, and the kubeconfig does not include the root certificate.
+        // Allow a partial trust chain: the cluster CA may be an intermediate CA whose root is not in the kubeconfig.
         const options = { ...credentials, allowPartialTrustChain: true, method, headers, signal };
         const call = request(new URL(path, server), options);
         call.once("error", (error) => {

@@ -32,7 +32,10 @@ export interface Finding {
     readonly repair: string;
     /** The actions that `npm run repair` takes; absent if the user must fix the problem by hand. */
     readonly fixes?: readonly Fix[];
-    /** Present if applying the configuration again would harm the cluster while this problem exists. */
+    /**
+     * Present if `npm run repair` must not reapply the configuration while this problem exists, because that would harm
+     * the cluster.
+     */
     readonly preventsRepair?: true;
 }
 

@@ -1,6 +1,12 @@
 import type { DescribedMachine } from "../stack/described";
 
-/** What repair-machine.sh can do. */
+/**
+ * The fixes that repair-machine.sh runs on a machine:
+ * - "start" starts a systemd unit.
+ * - "forget" deletes the file that marks a binary as installed, so that the setup script installs it again.
+ * - "register" re-registers a deleted Node.
+ * - "grant-admin" recreates the ClusterRoleBinding kubeadm:cluster-admins.
+ */
 export type MachineAction = "start" | "forget" | "register" | "grant-admin";
 
 /** An action that `npm run repair` can take. */
@@ -34,7 +40,7 @@ export function rerun(
     return { kind: "step", name: `${machineName}-${own}` };
 }
 
-/** The fixes that reinstall a binary: clear the machine's record that it is installed, then rerun the setup script. */
+/** The fixes that reinstall a binary: delete the file that marks it as installed, then rerun the setup script. */
 export function reinstall(machine: DescribedMachine, target: string): Fix[] {
     return [{ kind: "machine", machine: machine.name, action: "forget", target }, rerun(machine, "settle")];
 }

@@ -191,8 +191,8 @@ has_chain() {
   iptables --table nat --list-rules "$1" >/dev/null 2>&1
 }
 
-# Resolves kubernetes.default at the cluster DNS address, over TCP. A query consists of two length bytes, the header,
-# the name's labels, the type and the class. Tries three times, because one of the DNS pods may be on a dead machine.
+# Whether cluster DNS resolves kubernetes.default over TCP. Tries three times, because one of the DNS pods may be on a
+# dead machine. The query is built by hand: two length bytes, the header, the name's labels, the type and the class.
 dns_answers() {
   local address domain label name="" length=17 answer
   address=$(sed --quiet '/^clusterDNS:/ {n; s/^ *- *//p}' "$kubelet_config")

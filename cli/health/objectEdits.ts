@@ -36,13 +36,14 @@ export interface Edit {
 }
 
 /**
- * Marks an object whose repair is unfinished. `npm run repair` first takes ownership of the edited fields and then
- * resets them. Between those two steps, the edits cannot be detected from managedFields.
+ * Marks an object whose repair is unfinished. `npm run repair` first takes ownership of the edited fields, then resets
+ * them. If it is interrupted in between, managedFields no longer shows the edits, and only this annotation reveals
+ * them.
  */
 export const repairingAnnotation = "pulumi-kubeadm/repairing";
 
 const content = /^(spec|data|rules|subjects)\b/;
-/** Fields that users and tools may set: `kubectl rollout restart`, for example, annotates the pod template. */
+/** Changes to these fields are not drift. For example, `kubectl rollout restart` annotates the pod template. */
 const unmanaged = /^(spec\.template\.metadata\.annotations|spec\.trafficDistribution|data\.jws-kubeconfig)/;
 
 /** The fields that were changed or added by a field manager other than the one that created the object. */
@@ -70,14 +71,17 @@ export function fieldName(path: readonly string[]): string {
     return parts.join("").slice(1);
 }
 
-/** The fields of the manifest that the object lacks. Removing a field leaves no trace in managedFields. */
+/**
+ * The fields of the manifest that the live object lacks. `editsOf` cannot find these, because removing a field leaves
+ * no trace in managedFields.
+ */
 export function removedFields({ manifest }: OwnedObject, live: LiveObject): string[] {
     return absent(manifest, live, "").map((name) => name.slice(1));
 }
 
 function absent(wanted: unknown, live: unknown, path: string): string[] {
     if (typeof wanted !== "object" || wanted === null) {
-        // The API server omits false, 0 and "".
+        // Do not report false, 0 or "" as removed, because the API server omits these values.
         return Boolean(wanted) && live === undefined ? [path] : [];
     }
     if (live === undefined || live === null) {

@@ -97,8 +97,8 @@ interface SystemReport {
     readonly bridgeSubnet?: string;
     readonly disks?: readonly Disk[];
     /**
-     * Lower and upper bounds, in seconds, on how far the machine's clock is ahead of this computer's. SSH latency only
-     * widens the range.
+     * Lower and upper bounds, in seconds, on how far the machine's clock is ahead of this computer's. It is a range
+     * because the clock is read at an unknown moment during the SSH call.
      */
     readonly clockOffset?: Readonly<Record<"least" | "most", number>>;
 }

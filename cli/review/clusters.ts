@@ -19,7 +19,10 @@ export interface ClusterPreview {
 export interface SplitPreview {
     /** The KubeadmCluster components, sorted by name. */
     readonly components: readonly ClusterPreview[];
-    /** The cluster configured in the stack file. Its `steps` are empty if the stack uses KubeadmCluster components. */
+    /**
+     * The cluster that is configured in Pulumi.STACK.yaml rather than as a KubeadmCluster component. It has no planned
+     * operations (`steps`) if the stack uses such components.
+     */
     readonly program: ClusterPreview;
     /** Planned operations on resources that the user declared alongside the KubeadmCluster components. */
     readonly otherSteps: readonly Step[];
@@ -27,7 +30,7 @@ export interface SplitPreview {
     readonly componentOf: (urn: string | undefined) => string | undefined;
 }
 
-/** Assigns each step and diagnostic to its cluster. */
+/** Groups a preview's planned operations and log messages by the cluster that they belong to. */
 export function splitByCluster({ steps, diagnostics, plan }: Preview): SplitPreview {
     // The preview omits unchanged resources, so also read each resource's parent from the output of --save-plan.
     const parents = new Map([

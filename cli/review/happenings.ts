@@ -37,7 +37,7 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
     const effects = announcementsIn(preview.diagnostics).flatMap(({ effect }) => effect ?? []);
     const announced = effects.filter(({ removes }) => !removes).map(happeningOf);
     const removals = effects.filter(({ removes }) => removes);
-    // Adopting an existing cluster creates Pulumi resources for machines and addons that are already running.
+    // Adoption creates Pulumi resources for machines and addons that already run, so do not report those as new.
     const adopts = effects.some(({ cause }) => cause === "adoption");
     const members = preview.steps.filter(({ urn }) => typeOf(urn) === "kubeadm:index:EtcdMember");
     const balancers = preview.steps.filter(

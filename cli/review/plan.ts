@@ -3,9 +3,11 @@ import * as pulumi from "@pulumi/pulumi";
 import { nameOf, type Plan } from "./preview";
 
 /**
- * Returns a hash of each resource's planned change, keyed by resource name. The hashes reveal changes to scripts and
- * secrets that the preview does not show. A cluster's secrets are hashed together with private keys, so they cannot be
- * brute-forced. The secrets of user-defined resources (`otherUrns`) lack that protection, so they are not hashed.
+ * Returns a hash of each resource's planned change, keyed by resource name. Comparing hashes detects changes to scripts
+ * and secrets that the preview does not show.
+ *
+ * A cluster's secrets cannot be guessed from a hash, because the hashed input also contains private keys. That is not
+ * true of user-defined resources (`otherUrns`), so their secrets are left out.
  */
 export function checksums(
     { resourcePlans = {} }: Plan,

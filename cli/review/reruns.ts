@@ -88,7 +88,7 @@ function stdinOf(state: Step["newState"]): string {
     return typeof stdin === "string" ? stdin : "";
 }
 
-/** Whether Pulumi's operation reruns a Command's script. Some updates only store the new inputs. */
+/** Whether Pulumi's operation reruns a Command's script. An update does not if its `update` command is a no-op. */
 function runsAgain({ op, urn, newState }: Step): boolean {
     const updates = op === "update" && newState?.inputs?.["update"] !== noOpCommand;
     return typeOf(urn).startsWith("command:") && (updates || op === "replace" || op === "create-replacement");

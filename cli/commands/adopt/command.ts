@@ -1,7 +1,8 @@
 import type { CommandDefinition } from "../../stack/command";
 import { variable } from "../../stack/files";
 
-// Read at startup, before the CLI hides the user's SSH agent from Pulumi.
+// Save the socket of the user's SSH agent at startup. Later the CLI unsets SSH_AUTH_SOCK, to hide the agent from
+// Pulumi.
 const userAgent = variable("SSH_AUTH_SOCK");
 
 export const adoptCommand: CommandDefinition = {

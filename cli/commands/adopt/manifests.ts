@@ -13,7 +13,7 @@ const sections = {
 } as const;
 type Component = keyof typeof sections;
 
-/** The flags that kubeadm sets, beyond `requiredFlags`. */
+/** kubeadm's default flags for each static pod, except those that `requiredFlags` already lists. */
 const kubeadmFlags = {
     apiServer: {
         "authorization-mode": "Node,RBAC",

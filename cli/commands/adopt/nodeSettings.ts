@@ -7,8 +7,8 @@ import { at, beyond, type Fields, fieldsOf, itemsOf, prune, textAt } from "./fie
 import { kubeletFlags, nodeOf, type Seen, type SeenMachine } from "./seen";
 
 /**
- * Derives node counts and pools from the machine names in `hosts`. Skipped names are added to `withoutNodes`: for
- * example, worker-2 if only worker-1 and worker-3 exist.
+ * Derives node counts and pools from the machine names in `hosts`. Gaps in the numbering go into the `withoutNodes`
+ * config key: for example, worker-2 if only worker-1 and worker-3 exist.
  */
 export function countsOf({ members }: Seen, config: ClusterConfig): Fields {
     const names = members.map(({ name }) => name);

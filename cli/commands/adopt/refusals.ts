@@ -183,8 +183,8 @@ function machineRefusals(machine: SeenMachine): string[] {
 
 function containerdRefusals(machine: SeenMachine): string[] {
     const settings = containerdSettings(entry(machine, "containerd"));
-    // No checks are needed if pulumi-kubeadm configured containerd: its settings come from the `containerd` config key,
-    // or from files that adoption leaves in place.
+    // Skip the checks if pulumi-kubeadm configured containerd. Adoption then loses no settings: they come from the
+    // `containerd` config key, or from files that stay in place.
     if (hasOurContainerd(machine)) {
         return [];
     }

@@ -28,8 +28,8 @@ export function configOf(values: Fields): ClusterConfig {
  */
 export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
     const pinned = ["clusterName", "kubernetesVersion", "keyAlgorithm"].map((key) => [key, textAt(live, key)] as const);
-    // The order matters. For example, `hardened` is detected before the extra args, so that the flags it implies are
-    // not repeated in the stack file.
+    // Each function detects some settings, and sees those detected before it. For example, `hardened` is detected
+    // before the `*ExtraArgs` settings, so that they do not repeat the flags that `hardened` implies.
     const steps: ((config: ClusterConfig, values: Fields) => Fields)[] = [
         (config) => ({ adoption: "observe", ...Object.fromEntries(pinned), ...countsOf(seen, config) }),
         (config) => (seen.isOurs ? beyond(ownFeatures(seen), config) : { cni: "none", metricsServer: "none" }),
@@ -63,7 +63,8 @@ function merge(values: Fields, added: Fields): Fields {
 }
 
 function ownFeatures({ workloads, addons, machines }: Seen): Fields {
-    // Check the field manager, because a previously adopted cluster may run a flannel that the user installed.
+    // Count flannel only if pulumi-kubeadm is a field manager of its DaemonSet. In a cluster that was adopted before,
+    // the user may have installed flannel.
     const hasFlannel = workloads.get("kube-flannel/kube-flannel-ds")?.includes("pulumi-kubeadm") === true;
     const virtualAddress = machines
         .map((machine) => entry(machine, "virtual-address").replace(/\/.*/, ""))

@@ -16,7 +16,10 @@ import { isEncrypted } from "../../stack/summary";
 import { at, type Fields, fieldsOf, textAt } from "./fields";
 import { droppedKeys } from "./plan";
 
-/** Decrypts the stack file's values one by one, since some may have been encrypted with a lost passphrase. */
+/**
+ * Decrypts the stack file's values one by one, so that the error can name each value that cannot be decrypted, for
+ * example because its passphrase was lost.
+ */
 export async function decrypt(stack: Stack, stored: Fields, folder: string): Promise<Fields> {
     const values: Record<string, Json> = {};
     const problems: string[] = [];

@@ -1,4 +1,6 @@
-/* Translates the documents that kubeadm has uploaded, which are full of zero values and defaults. */
+/*
+ * Converts the configuration that kubeadm stores in ConfigMaps to config keys, leaving out unset fields and defaults.
+ */
 import { IPv4 } from "ipaddr.js";
 import { parse } from "yaml";
 import { kubeletConfiguration } from "../../../components/node/componentConfig";

@@ -9,7 +9,7 @@ set -o errexit -o nounset -o pipefail
 readonly mirror=/opt/mirror
 
 main() {
-  # PID 1 of a container ignores signals that it has no handler for.
+  # Handle these signals explicitly: this script is the container's PID 1, which would otherwise ignore them.
   trap 'exit 130' INT TERM
   cd "$(mktemp --directory)"
   export HOME=$PWD KUBECONFIG=$PWD/kubeconfig
@@ -31,7 +31,7 @@ unpack_programs() {
   tar --extract --no-same-owner --directory etcd --strip-components 1 \
     --file "$mirror/github.com/etcd-io/etcd/releases/download/v$ETCD_RELEASE/etcd-v$ETCD_RELEASE-linux-$architecture.tar.gz"
   tar --extract --no-same-owner --directory image --file "$mirror/images/registry.k8s.io/kube-apiserver:v$KUBERNETES_VERSION.tar"
-  # One of the image's layers contains the kube-apiserver binary.
+  # Extract the kube-apiserver binary. Try every file of the image, since it is not known which layer holds the binary.
   while read -r layer; do
     tar --extract --no-same-owner --directory root --file "$layer" --wildcards '*usr/local/bin/*' 2>/dev/null || true
   done < <(find image -type f)

@@ -21,13 +21,13 @@ export async function runGatewayTests(cluster: GatewayCluster, run: GatewayRun):
     const flags = [
         ...cluster.connection,
         ...["--test.v", "--test.timeout=3h", `--gateway-class=${gatewayClass}`],
-        // The user may have installed newer CRDs.
+        // Allow a CRD version mismatch, because the user may have installed newer Gateway API CRDs.
         ...["--allow-crds-mismatch", "--cleanup-base-resources=false"],
         `--coredns-image=${await cluster.corednsImage()}`,
         ...(registry === undefined ? [] : [`--echo-image=${registry}/echo-basic:built`]),
         ...(only === undefined ? [] : [`--test.run=Gateway/(?i)${only.replace(/\W/g, "\\$&")}`]),
     ];
-    // A killed run may have left objects behind.
+    // Clean up first, because an earlier run that was killed may have left test objects behind.
     await cluster.cleanUp();
     try {
         return report(run, await runProgram(run, flags));

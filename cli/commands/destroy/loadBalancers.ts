@@ -37,7 +37,7 @@ function listObjects(stack: Stack): Promise<string | undefined> {
             return capture(kubectl, [...connection, ...args], { timeoutSeconds: 60 });
         };
         const core = await get("services,ingresses");
-        // Gateway API may not be installed.
+        // List Gateways separately and ignore a failure, because the Gateway API CRDs may not be installed.
         return core.exitCode === 0
             ? `${core.stdout}\n${(await get("gateways.gateway.networking.k8s.io")).stdout}`
             : undefined;

@@ -71,8 +71,9 @@ export async function destroy(stack: Stack, options: DestroyOptions): Promise<nu
 }
 
 /**
- * Whether to remove only the stack and leave the cluster running. Always true during an adoption: a failed update with
- * `adoption: manage` may have marked some machines as owned by the stack, and `pulumi destroy` would reset those.
+ * Whether to remove only the stack and leave the cluster running. Always true while the adoption of an existing cluster
+ * is unfinished. A failed `pulumi up` may already have taken over some of its machines, and `pulumi destroy` would
+ * reset those.
  */
 function shouldKeepCluster({ platform, isAdopting }: StackSummary, { keepCluster }: DestroyOptions): boolean {
     // In `npm stop --keep-cluster`, npm consumes the flag and sets this variable instead.
@@ -93,7 +94,8 @@ async function findStack(stack: Stack, options: DestroyOptions): Promise<StackSu
     if (!existsSync(stack.folder) && usesBuiltInBackend(stack)) {
         return undefined;
     }
-    // A missing stack is an error, unless an interrupted destroy removed it. Such a destroy leaves state.json behind.
+    // Throw if the Pulumi state is missing, unless an interrupted destroy already removed the stack. In that case
+    // state.json exists, because a destroy exports the state to it first.
     if (!existsSync(savedStateFile(stack))) {
         refuseMissingState(stack);
     }
@@ -144,9 +146,9 @@ async function destroyResources(stack: Stack, summary: StackSummary, { yes }: De
 }
 
 /**
- * Removes containers and networks that an interrupted `pulumi up` created but never saved in the Pulumi state. They are
- * found by a Docker label that holds the cluster name, and another git checkout may use the same name. So call this
- * only if `.state/STACK` exists in this checkout.
+ * Removes containers and networks that an interrupted `pulumi up` created but never saved in the Pulumi state. Call
+ * this only if `.state/STACK` exists. It selects them by cluster name (a Docker label), so it could otherwise remove a
+ * cluster of the same name that was created from another git checkout.
  */
 async function removeUnrecordedContainers(stack: Stack, { platform, clusterName }: StackSummary): Promise<void> {
     if (platform !== "local" || !(await isDockerRunning())) {

@@ -4,7 +4,8 @@ import type { ClusterConfig } from "../../../config/clusterConfig";
 
 /**
  * Yields each image that is missing from all of its registry mirrors. A mirror that returns an error is not queried
- * again, since repeated failed logins could lock the account. The command's final check reports that error.
+ * again, since repeated failed logins could lock the account. The error is ignored here: `npm run mirror` reports it
+ * when it checks the mirrors at the end.
  */
 export async function* imagesToPush(config: ClusterConfig): AsyncGenerator<NeededImage> {
     const failed = new Set<string>();

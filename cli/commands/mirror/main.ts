@@ -51,7 +51,7 @@ async function readConfig(stack: Stack): Promise<ClusterConfig> {
     }
     requireStackFile(stack);
     refuseMissingState(stack);
-    // If Pulumi must be installed, ignore the stack's mirror, which may still be empty.
+    // If Pulumi is not installed, do not download it from the stack's mirror, which this command has yet to fill.
     if (!useInstalledPulumi()) {
         await useToolchain(await chooseSource({ ...readSummary(stack, ""), mirror: "" }));
     }

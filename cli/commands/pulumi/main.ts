@@ -40,8 +40,8 @@ export async function pulumi(stack: Stack, args: readonly string[]): Promise<num
 }
 
 /**
- * Runs `pulumi config`. With the file backend in `.state/`, Pulumi edits a working copy of Pulumi.STACK.yaml, so the
- * edit is copied back to the real file, without the encryption salt.
+ * Runs `pulumi config`. If the Pulumi state is in `.state/`, Pulumi edits a private copy of Pulumi.STACK.yaml, which
+ * keeps the encryption salt out of git. This function then copies the result to the real file, without the salt.
  */
 async function configure(stack: Stack, args: readonly string[]): Promise<void> {
     const before = readIfPresent(workingStackFile(stack));

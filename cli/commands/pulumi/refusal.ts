@@ -1,6 +1,6 @@
 /**
- * An error message if these `pulumi` arguments are not allowed. `stackName` is undefined if the project is a user's own
- * Pulumi program.
+ * Returns an error message if these `pulumi` arguments are not allowed. For a user's own Pulumi program, `stackName` is
+ * undefined, which allows `stack rename`.
  */
 export function refusalOf(args: readonly string[], stackName: string | undefined): string | undefined {
     const own = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;

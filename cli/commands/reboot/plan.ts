@@ -5,7 +5,7 @@ import { checkHealth } from "../../health/checkHealth";
 import { valueOf } from "../../health/result";
 import { reportOf, type Observation } from "../../health/observation";
 
-/** The drain reason that is recorded on the Node object. */
+/** The value of the Node annotation pulumi-kubeadm/drained while a node is drained for a reboot. */
 export const reason = "reboot";
 
 /**

@@ -32,7 +32,8 @@ export async function rollingReboot(cluster: Rebootable, named: readonly string[
             ["nothing was rebooted, since the cluster is not healthy; see npm run status", ...found].join("\n  "),
         );
     }
-    // Mark each queued machine as needing a reboot, so that a later run without arguments can continue the queue.
+    // Mark each queued machine as needing a reboot. If this run is interrupted, `npm run reboot` without arguments then
+    // reboots the remaining ones.
     for (const machine of waiting) {
         await cluster.act("request", machine);
     }

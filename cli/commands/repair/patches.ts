@@ -1,4 +1,4 @@
-/* JSON merge patches. Each has the resourceVersion that was read, so the API server rejects it after a concurrent change. */
+/* Builds JSON merge patches. Those that include a resourceVersion fail if the object has changed since it was read. */
 import { parseTaint } from "../../../base/taint";
 import type { NodeList } from "../../health/nodeObject";
 import { editsOf, type Fields, leavesOf, type LiveObject, repairingAnnotation } from "../../health/objectEdits";

@@ -16,8 +16,8 @@ export function pendingChanges({ steps, plan }: Preview): string[] {
             deletes?: string[];
         };
         const inputs = [...Object.keys({ ...adds, ...updates }), ...deletes];
-        // A Command resource that sets sysctls has the preceding Command's ID as an input. Rerunning the preceding
-        // Command therefore updates the sysctl Command too.
+        // Ignore updates to the Commands that set sysctls. They take another Command's ID as an input, so they are
+        // updated whenever that Command reruns.
         const isFollower = /-sysctls(-globs)?$/.test(urn) && op === "update";
         const isRerun = op.includes("replace") && rerunnable.test(urn) && inputs.every((name) => name === "triggers");
         const isStep = typeOf(urn).startsWith("command:") && /kubeadm:(index|platforms):/.test(urn);
@@ -27,7 +27,7 @@ export function pendingChanges({ steps, plan }: Preview): string[] {
 }
 
 /**
- * Matches the Pulumi Command resources that a repair reruns, directly or through their `triggers`. Replacing any other
- * Command could remove a node.
+ * Matches the Pulumi Command resources that a repair may replace in order to rerun their scripts, directly or through
+ * `triggers`. Other Commands are not safe to replace, because their delete script could remove a node.
  */
 const rerunnable = /-(prepare|settle|membership|rollout|haproxy|address|declare|dns|apply|start|serve|install)$/;

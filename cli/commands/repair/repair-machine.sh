@@ -24,9 +24,9 @@ start_unit() {
   systemctl start --no-block "$TARGET"
 }
 
-# Re-registers a deleted Node. First waits for its old pods to be garbage-collected, which takes about a minute. Removes
-# flannel's bridge, because the new Node gets a different podCIDR and pods cannot start while the bridge has the old
-# one.
+# Re-registers a deleted Node. First waits for its old pods to be garbage-collected, which takes about a minute. Then
+# removes flannel's bridge: the new Node gets a different podCIDR, and pods cannot start while the bridge still has the
+# old subnet.
 register_node() {
   ! as_kubelet get node "$NODE" >/dev/null 2>&1 || return 0
   wait_for 180 "the pods of the deleted Node to be removed" has_no_pods ||

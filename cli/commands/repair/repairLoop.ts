@@ -43,8 +43,8 @@ export async function repairLoop(cluster: Repairable): Promise<number> {
 }
 
 /**
- * Polls the cluster until it is healthy, at most `checks` times. Stops early if two consecutive checks call for the
- * same fixes, and those fixes have not been tried yet.
+ * Polls the cluster until it is healthy, at most `checks` times. Stops early if two consecutive checks suggest the same
+ * untried fixes, so that the next round of the repair can apply them.
  */
 async function awaitRecovery(
     cluster: Repairable,

@@ -24,8 +24,9 @@ export async function rerunSteps(steps: readonly string[], paths: readonly strin
     const urns = steps.flatMap((step) => described.inventory?.urnOf(step) ?? []);
     const objects = described.inventory?.objects.filter(({ path }) => paths.includes(path)) ?? [];
     if (objects.some(({ manager }) => manager === "kubeadm")) {
-        // Remove the checksum annotations to make settle.sh rerun kubeadm's phases. That happens the next time the
-        // script runs on a control plane, either in this repair or in a later update.
+        // Make kubeadm recreate its objects, by removing the checksums of the last applied configuration. Without them,
+        // the node setup script (settle.sh) reruns kubeadm's phases the next time it runs on a control plane, either in
+        // this repair or in a later update.
         await patchObject(access, pathOf(stubOf("ConfigMap", "kubeadm-config")), () =>
             withoutAnnotations("pulumi-kubeadm/described", "pulumi-kubeadm/addons"),
         );

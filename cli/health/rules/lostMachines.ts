@@ -5,8 +5,8 @@ import { etcdData, nodeCredentials } from "./installation";
 import type { Rule } from "./rule";
 
 /**
- * Reports machines that must join the cluster again. They are not repaired in place: an etcd member that starts without
- * its data could bootstrap a second, empty cluster.
+ * Reports machines that were reset or lost their etcd data or kubelet credentials, and so must join the cluster again.
+ * There is no automatic fix: an etcd member that starts without its data could bootstrap a second, empty cluster.
  */
 export const lostMachineRule: Rule = (described, seen) => {
     const { machines, etcdMembers } = described;

@@ -48,9 +48,10 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
 };
 
 /**
- * Whether an object should exist. The bundled metrics-server is not installed if the cluster has another one. The
- * CoreDNS DaemonSet is not installed if the CoreDNS Deployment is scaled to 0, or if CoreDNS has a PodDisruptionBudget
- * without an integer minAvailable (the only form that works with DaemonSets).
+ * Whether an object should exist. pulumi-kubeadm deliberately skips:
+ * - its metrics-server, if the cluster has another one;
+ * - its CoreDNS DaemonSet, if the CoreDNS Deployment is scaled to 0, or if a PodDisruptionBudget for CoreDNS lacks an
+ *   integer minAvailable. Other kinds of budget do not work with DaemonSets.
  */
 function isExpected({ step }: OwnedObject, live: Objects): boolean {
     if (step.startsWith("metrics-server-")) {
@@ -74,7 +75,8 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
     const { annotations = {} } = live.metadata;
     const edits = editsOf(object, live).map((edit) => ({ ...edit, name: fieldName(edit.path) }));
     const outermost = edits.filter(({ name }) => !edits.some((other) => name.startsWith(`${other.name}.`)));
-    // Scaling to 0 leaves spec.replicas without a field manager, so `editsOf` does not detect it.
+    // Check separately for a workload scaled to 0. `editsOf` misses it, because spec.replicas then has no field
+    // manager.
     const hasReplicas =
         object.manifest.spec?.replicas !== undefined || (manager === fieldManager && !object.allowsEdits);
     const isStopped = hasReplicas && live.spec?.replicas === 0;

@@ -12,5 +12,5 @@ export interface Limits {
 
 export const defaultLimits: Limits = { certificateDays: 30 };
 
-/** A health check: compares a cluster's observed state with the state that the stack describes. */
+/** A health check: compares a cluster's observed state (`seen`) with the stack's desired state (`described`). */
 export type Rule = (described: Described, seen: Observation, limits: Limits) => Finding[];
