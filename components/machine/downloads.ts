@@ -1,7 +1,7 @@
 import type { HttpProxy } from "./httpProxy";
 import type { Values } from "./remoteScript";
 
-/** The software that machines download, and its source. */
+/** The files that machines download, and where they download them from. */
 export interface Downloads {
     /** Base URL of the mirror that replaces all upstream sites; empty to download from upstream. */
     readonly mirror: string;

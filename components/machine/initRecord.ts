@@ -18,9 +18,9 @@ export interface InitRecordArgs extends Pick<RemoteScriptArgs, "script" | "value
 }
 
 /**
- * Declares the resource that initializes the cluster or etcd exactly once. After initialization, the resource drops its
- * dependencies on the machines. Keeping them could create a dependency cycle, since a replacement machine may wait for
- * the other machines.
+ * Declares the resource that initializes the cluster or etcd exactly once. In later runs of `pulumi up` (`after` is
+ * "exists"), the resource no longer depends on the machines that it first waited for. Those dependencies could form a
+ * cycle when a machine is replaced, because the new machine may itself wait for the other machines.
  */
 export function initRecord(
     name: string,

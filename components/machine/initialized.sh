@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Runs instead of the init script once the cluster exists, so that the cluster is never initialized twice.
-# Pulumi runs it only if the resource that initialized the cluster is missing from the state. It always fails, with an
-# explanation.
+# Fails with an explanation, so that the cluster is never initialized twice.
+# Once the cluster exists, initRecord.ts uses this script in place of the init script. Pulumi runs it only if the
+# resource that initialized the cluster is missing from the Pulumi state.
 
 main() {
   phase "checking whether the Pulumi state records the cluster's initialization"

@@ -47,8 +47,8 @@ export class LocalScript extends local.Command {
             },
             pulumi.mergeOptions(opts, {
                 deleteBeforeReplace: args.surges !== true,
-                // Ignore changes by default, because an in-place update would clear `stdout`. When Pulumi replaces the
-                // resource, it still uses the latest inputs.
+                // By default, ignore changes to the script and its values, because an in-place update would clear
+                // `stdout`. When Pulumi replaces the resource, it still uses the latest inputs.
                 ignoreChanges:
                     args.deletesWithLatest === true || args.onUpdate === "run"
                         ? []

@@ -35,8 +35,8 @@ main() {
   fi
 }
 
-# is_agent_rejected OUTPUT: whether sshd answered, but the login with the user's SSH agent failed. The `delete` action
-# tolerates an unreachable machine but not this failure, because the machine may still be running.
+# is_agent_rejected OUTPUT: whether sshd answered, but the login with the user's SSH agent failed. In that case `delete`
+# fails instead of skipping the cleanup, because the machine may still be running.
 is_agent_rejected() {
   [[ -z $LOGIN_KEY ]] &&
     [[ $1 == *"Permission denied ("* || $1 == *"authentication failures"* || $1 == *"signing failed"* ]]
@@ -50,7 +50,8 @@ run_remotely() {
     3< <(echo "$CLAIM") 2>&1 | forward_progress
 }
 
-# Forwards progress lines to file descriptor 4 immediately, and all other lines to stdout.
+# Copies progress lines to file descriptor 4 (the script's stderr), so that the user sees them immediately. All other
+# lines go to stdout, which the caller captures.
 forward_progress() {
   local line
   while IFS= read -r line || [[ -n $line ]]; do

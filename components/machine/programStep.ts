@@ -30,8 +30,9 @@ export class ProgramStep extends local.Command {
     constructor(name: string, args: ProgramStepArgs, opts: pulumi.CustomResourceOptions) {
         const { server, run, triggers, reads, ...inputs } = args;
         const none = (): pulumi.Resource[] => [];
-        // Wrap the promise in a list, which Pulumi flattens. With a bare promise, Pulumi would search every object
-        // reachable from the dependencies for unknown values, which takes quadratic time in the number of workers.
+        // Delay this resource until `reads` has resolved, by depending on a promise that then yields no resources. The
+        // promise is wrapped in a list for speed. Given a bare promise, Pulumi searches every object reachable from the
+        // dependencies for unknown values, which takes quadratic time in the number of workers.
         const dependsOn = [resolveOutputs(reads).then(none, none)] as unknown as pulumi.Resource[];
         // Bind the handler to the current async context, where the Pulumi SDK keeps its runtime state. Socket callbacks
         // do not inherit that context.

@@ -45,8 +45,8 @@ export class RemoteScript extends remote.Command {
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
         const stdin = pulumi.secret(stdinOf(args));
         const followed = args.follows === undefined ? [] : [args.follows];
-        // If `follows` is set, mark the triggers as secret, so that a preview prints their diff as one line. Pulumi's
-        // `hideDiffs` option is no substitute: it makes the preview print all the other inputs.
+        // If `follows` is set, the triggers are marked as secret below, only to shorten their diff in a preview to one
+        // line. Pulumi's `hideDiffs` option would not help, because it makes the preview print all the other inputs.
         const triggers = [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== "");
         super(
             name,
@@ -61,9 +61,9 @@ export class RemoteScript extends remote.Command {
             },
             pulumi.mergeOptions(opts, {
                 dependsOn: followed,
-                // Replace the resource instead of updating it. After a failed update the Pulumi state would keep the
-                // old values, so reverting the change would not rerun the script. After a failed replacement the
-                // resource is missing from the state, so it always reruns.
+                // Rerun the script by replacing the resource, so that the user can revert a change that failed. A
+                // failed update would leave the old inputs in the Pulumi state, so Pulumi would see no diff after the
+                // revert. A failed replacement removes the resource from the state, so the script always runs again.
                 replaceOnChanges: [
                     ...(replacesOnChange ? ["stdin"] : []),
                     ...(followed.length === 0 ? [] : ["triggers"]),
@@ -91,8 +91,8 @@ export class RemoteScript extends remote.Command {
 
 /**
  * Returns a resource's ID as an output with no dependencies. Use it in a Command's `triggers`, and list the resource in
- * `dependsOn` separately. With the plain `id` output as a trigger, Pulumi would delete the Command along with the
- * resource, and a preview would print all of the Command's inputs.
+ * `dependsOn` separately. With the plain `id` as a trigger, a delete-before-replace of the resource would first delete
+ * the Command too, and the preview would print all of the Command's inputs.
  */
 export function idAsTrigger({ id }: pulumi.CustomResource): pulumi.Output<string> {
     return withoutDependencies(id);

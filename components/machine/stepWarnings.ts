@@ -23,7 +23,7 @@ export function logStepWarnings(earlierOutputs: readonly unknown[]): pulumi.Reso
     };
     return ({ resource }) => {
         if (resource instanceof RemoteScript) {
-            // A transformation runs inside the constructor, before the resource has its outputs.
+            // Defer `log`, because a transformation runs in the resource's constructor, before `stdout` is defined.
             queueMicrotask(() => void log(resource));
         }
         return undefined;

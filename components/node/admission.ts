@@ -8,8 +8,9 @@ export interface Admission {
 }
 
 /**
- * Returns `recorded` if it belongs to `machine`, otherwise a new record with the timestamp `now`. A failed `pulumi up`
- * does not save the new record, so a retry gets a later timestamp, which makes Pulumi recreate the bootstrap token.
+ * Returns the Admission saved by an earlier `pulumi up` (`recorded`) if it is for the same machine. Otherwise returns a
+ * new one with the timestamp `now`. Only a successful `pulumi up` saves it. A retry after a failure therefore gets a
+ * new timestamp, which makes Pulumi create the bootstrap token again.
  */
 export function admissionOf(recorded: Admission | undefined, machine: string, now: string, keyVersion = 0): Admission {
     return recorded?.machine === machine

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Lets a machine join: removes any leftovers of a previous node with the same name, then creates a bootstrap token.
-# ADMISSION is a timestamp that makes Pulumi rerun this script, to renew the token on a retry. When called with the
-# argument `delete`, the script removes the node from the cluster.
+# With the argument `delete`, removes the node from the cluster instead.
+# ADMISSION is a timestamp that changes when a failed `pulumi up` is retried. Its only purpose is to make Pulumi rerun
+# this script, which renews the token.
 : "${HAS_ETCD:?}" "${ADDRESS:?}" "${IDENTITY:?}" "${TOKEN_ID:?}" "${TOKEN_SECRET:?}" "${TOKEN_MINUTES:?}" "${ADMISSION:?}"
 
 main() {

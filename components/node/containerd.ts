@@ -37,8 +37,8 @@ export function containerdValues(...settings: readonly string[]): Readonly<Recor
 }
 
 /**
- * containerd's proxy variables as a systemd EnvironmentFile; empty without a proxy. The hosts in `direct` are added to
- * NO_PROXY, because the CNI plugins inherit containerd's environment.
+ * containerd's proxy variables as a systemd EnvironmentFile; empty without a proxy. Adds `direct` (the API endpoint and
+ * the node's address) to NO_PROXY. The CNI plugins inherit these variables, and must reach those hosts directly.
  */
 export function proxyEnvironment(proxy: HttpProxy | undefined, direct: readonly string[]): string {
     return proxy === undefined

@@ -1,7 +1,9 @@
 /*
- * Exposes node settings as inputs of Pulumi components, so that previews, reviewers and policies can read them. The
- * Command resources that apply the settings have secret inputs, which Pulumi hides. Pulumi prints all inputs of a
- * changed component, so each long YAML document, such as the ClusterConfiguration, gets its own component.
+ * Copies node settings into the inputs of Pulumi components, so that previews, reviewers and policies can read them.
+ * They cannot be read from the Command resources that apply them, whose inputs are secret.
+ *
+ * Each long YAML document, such as the ClusterConfiguration, gets its own component. That keeps previews short, because
+ * Pulumi prints all inputs of a component when one of them changes.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { stringify } from "yaml";

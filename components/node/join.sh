@@ -20,8 +20,8 @@ main() {
   place_files
   phase "kubeadm join"
   (run_kubeadm join "$(preflight_flag)" || exit) &
-  # Only control planes have the CA key. Restart their kubelet once the local API server is up, so that the kubelet
-  # registers its Node without waiting for the next retry.
+  # On a control plane (recognized by its CA key), restart the kubelet once the local API server is up. The kubelet then
+  # registers its Node without waiting for its next retry.
   if [[ -e /etc/kubernetes/pki/ca.key ]]; then
     wake_kubelet $!
   fi

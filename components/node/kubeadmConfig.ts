@@ -80,8 +80,9 @@ const unusedToken = {
     groups: ["system:bootstrappers:kubeadm:unused"],
 };
 
-// Graceful shutdown: the API server gives the load balancer time to stop sending it traffic, finishes in-flight
-// requests, then closes its watches. Without the second flag it waits for the watches forever and is killed after 30 s.
+// Flags for a graceful API server shutdown. The delay gives the load balancer time to stop sending traffic. With
+// shutdown-send-retry-after, the API server closes open watches once its other requests have finished. Otherwise it
+// would wait for the watches until it is killed after 30 s.
 const gracefulShutdownFlags = { "shutdown-delay-duration": "4s", "shutdown-send-retry-after": "true" };
 
 /** kubeadm's ClusterConfiguration, as YAML. */

@@ -6,7 +6,8 @@ ready_limit_seconds=300
 
 main() {
   one_at_a_time
-  # The argument `update` means that only the SSH settings changed, so there is nothing to do.
+  # Do nothing on `update`, which Pulumi runs when only the SSH settings changed. A change to this script or its
+  # variables replaces the resource, and so runs `create`.
   [[ ${1:-} != update ]] || return 0
   wait_for_api
   phase "setting labels and taints"

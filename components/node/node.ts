@@ -44,8 +44,8 @@ export interface InitArgs {
 /** The Pulumi dependencies of the resources that join a machine to the cluster. */
 export interface JoinArgs {
     /**
-     * A placeholder resource for the `deletedWith` option. Restoring an etcd snapshot deletes the placeholder, so
-     * Pulumi does not try to drain this node and remove it from the old cluster.
+     * The `deletedWith` target of the resource whose deletion drains and removes the node. An etcd restore deletes this
+     * marker, so Pulumi skips removing the node from the cluster that is being discarded. See cluster/restore.ts.
      */
     readonly removalMarker: pulumi.Resource;
     /** The cluster-wide steps, such as `kubeadm init`, that must complete before the node joins. */
@@ -127,9 +127,9 @@ export class Node extends pulumi.ComponentResource {
             { length: 22, special: false, upper: false, keepers: { machine: this.args.machine.identity } },
             { parent: this },
         ).result;
-        // The `admitted` resource creates the bootstrap token, and drains the node when the resource is deleted.
-        // With stacked etcd, it waits for prepare.sh to succeed, because a control plane that has a token but never
-        // joins blocks the other control planes from joining.
+        // Creating `admitted` creates the bootstrap token. Deleting it drains and removes the node.
+        // With stacked etcd, it depends on prepare.sh, so that a machine that fails there gets no token. A control
+        // plane with a token counts as joining, and the other control planes would wait for it.
         // It also depends on the sysctls, so they are set before the first pod starts and reverted after the drain.
         const preparation = hasEtcd(this.args) ? [this.prepared] : [];
         const admitted = new RemoteScript(

@@ -35,7 +35,7 @@ main() {
   if [[ $ROLE == control-plane ]]; then
     phase "installing etcd's tools"
     install_etcd_programs etcdctl etcdutl
-    # A dedicated etcd disk has lost+found, and kubeadm requires an empty directory.
+    # Remove the lost+found of a dedicated etcd disk, because kubeadm requires an empty data directory.
     rmdir /var/lib/etcd/lost+found 2>/dev/null || true
   fi
   clear_fetched

@@ -39,8 +39,9 @@ export function mirrorValues(mirrors: RegistryMirrors, cas: RegistryCas = {}): R
 }
 
 /**
- * The `ca` line of a containerd `hosts.toml`. It points at that same file, which embeds the PEM certificate, so that
- * there is only one file to manage. containerd ignores the text around a PEM block.
+ * The `ca` line for a containerd `hosts.toml`. It names the `hosts.toml` of `host` as the CA file, because
+ * `mirrorValues` embeds the PEM certificate there to avoid a second file. This works because containerd ignores the
+ * text around a PEM block.
  */
 function caLine(host: string): string {
     return `ca = "/etc/containerd/certs.d/${host}/hosts.toml"`;

@@ -34,8 +34,9 @@ export const init = new Script(
     "restore.sh",
     "own-node.sh",
 );
-// Each kind of node gets only the function libraries that it needs. A change to control plane or etcd code then does
-// not rerun the scripts of other nodes.
+// The scripts below have variants for workers, control planes, and control planes with stacked etcd (`...Member`). Each
+// variant includes only the bash helper files that it needs. Pulumi reruns a script when its text changes, so this
+// keeps a change to control plane or etcd code from affecting other nodes.
 export const admit = new Script(
     "components/node/admit.sh",
     "kubectl.sh",

@@ -27,7 +27,7 @@ set_matches() {
   for path in $(compgen -G "$root/$(tr ./ /. <<<"$1")" || true); do
     name=$(tr ./ /. <<<"${path#"$root/"}")
     [[ " ${EXPLICIT[*]} " != *" $name "* ]] || continue
-    # A pod's interface may disappear at any time.
+    # Ignore a failed write if the path is gone, because a pod's interface may disappear at any time.
     error=$({ echo "$2" >"$path"; } 2>&1) || [[ ! -e $path ]] ||
       fail "the kernel rejects $name = $2: ${error##*: }" "the value is out of range, or the parameter is read-only" \
         "correct $1 in sysctls"

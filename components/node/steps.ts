@@ -302,7 +302,7 @@ function fileValues(args: JoiningArgs): Values {
         })),
         ...patches,
         ...forFlags,
-        // The scripts of the `hosts` platform know only the machine's name. They read the Node's name from this file.
+        // Save a custom Node name for the scripts in platforms/hosts, which are given only the machine's name.
         ...(args.customName === undefined
             ? []
             : [{ path: "pulumi-kubeadm/node-name", mode: "0600", content: args.customName }]),

@@ -32,10 +32,11 @@ export function sysctlScripts(sysctls: Sysctls): SysctlScript[] {
 }
 
 /**
- * Declares the resources that set kernel parameters on a machine, and revert them when `sysctls` is unset or the
- * machine leaves the cluster. Returns an empty list if there are no parameters. If Pulumi also deletes the machine
- * itself, nothing is reverted: the machine may be a container, where reverting would affect all containers on the same
- * kernel.
+ * Declares the resources that set kernel parameters on a machine; none if `sysctls` is empty. Deleting the resources
+ * restores the original values, as when `sysctls` is unset or the machine leaves the cluster.
+ *
+ * Nothing is restored if Pulumi deletes the machine too. The machine may be a container, where restoring the values
+ * would affect all containers on the same kernel.
  */
 export function sysctlStep(
     name: string,

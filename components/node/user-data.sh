@@ -6,7 +6,8 @@ readonly program=/usr/local/lib/pulumi-kubeadm/self-join
 readonly unit=pulumi-kubeadm-self-join
 
 main() {
-  # An unattended upgrade restarts networkd, which by default deletes the pod network's routes and routing rules.
+  # Tell systemd-networkd to keep the pod network's routes and routing rules. By default it deletes them when it
+  # restarts, for example during an unattended upgrade.
   put_file /etc/systemd/networkd.conf.d/50-pulumi-kubeadm.conf 0644 \
     $'[Network]\nManageForeignRoutes=no\nManageForeignRoutingPolicyRules=no'
   phase "leaving the service $unit"

@@ -76,8 +76,8 @@ export function userData({ pool, kubelet, prepare, join, sysctls = {} }: UserDat
 }
 
 /**
- * Returns shell code that runs `script` after the main user data script. The code first releases the main script's lock
- * (file descriptor 9), because `script` takes the same lock.
+ * Returns shell code that runs `script`, to be appended to prepare.sh. The code first releases the lock that prepare.sh
+ * holds (file descriptor 9), because `script` takes the same lock.
  */
 function followingScript(script: string): string {
     return `exec 9>&-\nbash -s -- create <<<${quote(script)}\n`;

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Takes the rollout lock of a pool, prints the recorded progress, and holds the lock until the SSH connection closes.
+# Takes a lock that prevents concurrent rolling updates of a worker pool, and holds it until the SSH connection closes.
+# Once it has the lock, prints the workers' progress from the ConfigMap pulumi-kubeadm-rollout.
 : "${POOL:?}"
 
 main() {

@@ -54,7 +54,8 @@ export class Rollout {
         const { signal, maxUnavailable } = this.args;
         const apply = (task: Task): Promise<void> => this.attempt(task, () => this.apply(task));
         await this.recordStart();
-        // These tasks do not disrupt running nodes, so if one worker fails, the others can safely continue.
+        // First do the work that disrupts no pods: configure new workers, set labels, and run prepare.sh on the workers
+        // to be updated. If one worker fails here, the others can safely continue.
         await Promise.all([
             ...this.needing("add").map(apply),
             pLimit(maxUnavailable).map(this.needing("label"), apply),

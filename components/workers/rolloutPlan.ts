@@ -7,13 +7,14 @@ export interface WorkerRecord extends Revision {
 }
 
 /**
- * A placeholder that overwrites a worker's recorded checksum before a change begins. If the change is interrupted, the
- * next rollout sees a mismatch and updates the worker, even if the user has reverted the configuration.
+ * Stored in the rollout ConfigMap instead of a worker's checksum when a rollout that will change the worker starts. It
+ * matches no real checksum. So if the rollout is interrupted, the next one updates the worker, even if the user has
+ * reverted the configuration.
  */
 export const pending = "pending";
 /**
- * A placeholder that is stored in the rollout ConfigMap instead of a worker's checksum while the worker is being
- * updated. It means that the worker might be drained or only partly reconfigured.
+ * Replaces `pending` just before the worker is drained and reconfigured. If a later rollout finds this value, it
+ * updates that worker first, because the worker may still be drained or only partly reconfigured.
  */
 export const disrupted = "disrupted";
 

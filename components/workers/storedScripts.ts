@@ -1,8 +1,10 @@
 /*
- * Each worker has two Pulumi Command resources: `admit` creates a bootstrap token, and `join` runs `kubeadm join`. Both
- * call scripts that are stored on the machines. This keeps the Commands' inputs small, and independent of the settings
- * and of this package's version. Keep the scripts' paths and variables backward compatible: deleting an `admit` Command
- * runs the command line saved in Pulumi's state.
+ * Saves admit.sh (which creates a bootstrap token) and join.sh (which runs `kubeadm join`) as files on the machines.
+ * Each worker's `admit` and `join` Command resources only call these files. That keeps the Commands' inputs small, and
+ * independent of the cluster's settings and of this package's version.
+ *
+ * Keep the scripts' paths and variables backward compatible. Deleting an `admit` Command runs the call saved in
+ * Pulumi's state, which an older version of this package may have written.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { withoutDependencies } from "../../base/withoutDependencies";

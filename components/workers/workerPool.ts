@@ -65,9 +65,10 @@ export class WorkerPool extends pulumi.ComponentResource {
             {
                 server: this.args.server,
                 stdin: revisions.apply((all) => formatRevisions(new Map(Object.entries(all)))),
-                // Using `ids` as an input makes the rollout wait for the workers to join. With `dependsOn`, one failed
-                // join would skip the whole rollout. The trigger looks like a resource ID (a name plus 8 hex digits),
-                // because `npm run review` ignores the digits of such IDs when it compares inputs.
+                // Deriving the trigger from `ids` makes the rollout wait until every join has succeeded or failed. With
+                // `dependsOn`, one failed join would make Pulumi skip the whole rollout.
+                // The trigger is formatted like a Command's ID (a name plus 8 hex digits), so that `npm run review`
+                // ignores its random digits when it compares inputs.
                 triggers: [pulumi.output(ids).apply((all) => `${this.name}-rollout${checksum(all).slice(0, 8)}`)],
                 run: async (signal) => {
                     await this.rollOut(await ids, await resolveKnown(revisions), signal);

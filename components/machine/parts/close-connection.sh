@@ -10,7 +10,8 @@ close_connection_later() {
     [[ ! $(cat "/proc/$sshd/comm") =~ ^sshd(-session)?$ ]] || break
     shell=$sshd
   done
-  # Close the session only if Pulumi started it (see `commandLine`), not if a user is running this script by hand.
+  # Close the session only if Pulumi started it, not if a user is running this script by hand. The pattern matches the
+  # command that `commandLine` in remoteScript.ts builds.
   [[ $(tr '\0' ' ' <"/proc/$shell/cmdline") =~ "sudo --non-interactive timeout ".*" bash -s -- "[a-z]+" "$ ]] || return 0
   # Read SSH_CONNECTION from the session's shell, because sudo removed it from this process's environment.
   connection=$(tr '\0' '\n' <"/proc/$shell/environ" | sed --quiet 's/^SSH_CONNECTION=//p')

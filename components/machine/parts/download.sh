@@ -34,7 +34,8 @@ checksum() {
     fetch "https://$publisher" "$sums"
     path=${path##*/}
   fi
-  # A publisher's checksum file may hold a single checksum without a file name, or include a signature.
+  # Print the checksum listed for this file, or one that stands alone on a line, since some publishers omit the file
+  # name. Skip all other lines, such as a signature.
   awk -v path="$path" '$2 == path || $2 == "*" path || NF == 1 && length($1) == 64 && $1 !~ /[^0-9a-f]/ {print $1}' "$sums"
 }
 

@@ -41,8 +41,9 @@ is_down_while_majority_is_healthy() {
   ((2 * healthy > $(wc -l <<<"$others")))
 }
 
-# all_others_vote COUNT: succeeds at once if the member at $ADDRESS is a learner or is not in etcd. Otherwise etcd must
-# have at least COUNT members (and at least two), and all the other members must be healthy voters.
+# all_others_vote COUNT: whether etcd has at least COUNT members, and all except the one at $ADDRESS are healthy voters.
+# False if there is no other member. Always true if $ADDRESS is a learner or not a member, because removing it then
+# cannot affect the quorum.
 all_others_vote() {
   local members is_learner endpoints
   members=$(etcdctl member list) || return 1

@@ -49,8 +49,8 @@ node_field() {
   kubectl get node "$NODE" --ignore-not-found --output "jsonpath=$1"
 }
 
-# Prints the kubelet and containerd versions of $NODE (`1.37.1 2.3.7`), or nothing if the Node does not exist. Only some
-# containerd builds prefix their version with a v.
+# Prints the kubelet and containerd versions of $NODE (`1.37.1 2.3.7`), or nothing if the Node does not exist. Strips
+# the leading "v", which the kubelet and some containerd builds report.
 node_versions() {
   node_field '{.status.nodeInfo.kubeletVersion} {.status.nodeInfo.containerRuntimeVersion}' |
     sed --regexp-extended 's#^v##; s# containerd://v?# #'

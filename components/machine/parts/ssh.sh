@@ -4,9 +4,9 @@
 # If LOGIN_KEY is empty, ssh uses the user's SSH agent for the machine and the bastion. Agent forwarding is off.
 : "${LOGIN:?}" "${LOGIN_KEY?}" "${KNOWN_HOSTS:?}" "${OVER?}" "${OVER_KEY?}"
 
-# on_machine COMMAND: runs the command on the machine, with file descriptor 3 as its stdin. The private keys never touch
-# the disk: they are piped into an ssh-agent that exits after ssh. A here-string would not do, because bash before 5.1
-# stores it in a temporary file.
+# on_machine COMMAND: runs the command on the machine, with file descriptor 3 as its stdin. To keep the private keys off
+# the disk, they are piped into a temporary ssh-agent. Do not replace the pipes with here-strings, which bash before 5.1
+# stores in temporary files.
 on_machine() (
   folder=$(mktemp -d "$(temporary_root)/pulumi-kubeadm.XXXXXX") || exit
   trap 'rm -rf "$folder"' EXIT

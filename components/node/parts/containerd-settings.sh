@@ -2,7 +2,8 @@
 # Validates and installs the user's containerd settings, and rolls them back if containerd fails to start.
 : "${CONTAINERD_SETTINGS[@]-}" "${CONTAINERD_ENVIRONMENT?}"
 
-# The previous settings are kept in a .before folder until containerd runs with the new ones.
+# The folder for the user's containerd settings. After a change, the previous folder is kept with the suffix .before,
+# for a rollback, until containerd runs with the new settings.
 readonly containerd_settings=/etc/containerd/pulumi-kubeadm
 
 place_containerd_settings() {

@@ -32,8 +32,8 @@ install_containerd() {
   write_file "$containerd_record" 0644 "$(for_each_part download)" || true
 }
 
-# Whether the configured versions of containerd, runc and the CNI plugins are installed. The file $containerd_record
-# lists their download paths. Older releases of pulumi-kubeadm wrote checksums there instead.
+# Whether the configured versions of containerd, runc and the CNI plugins are installed. Compares their download paths
+# with those saved in $containerd_record. Also accepts their checksums, which older releases of pulumi-kubeadm saved.
 has_containerd() {
   local noted sums
   [[ -x /usr/local/bin/containerd ]] && noted=$(cat "$containerd_record" 2>/dev/null) || return 1

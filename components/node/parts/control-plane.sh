@@ -35,8 +35,8 @@ refuse_dropping_encryption() {
       "set encryptionKeyVersion to $(grep --count secretbox "$file"), then run \`pulumi up\` again"
 }
 
-# Deletes outdated copies of the files configured in `controlPlaneFiles`. Changed files are written to a new folder, so
-# no running pod uses the old copies.
+# Deletes outdated copies of the files configured in `controlPlaneFiles`. Each change writes the files to a new folder.
+# By now the static pods have restarted with that folder, so the old folders are unused.
 remove_earlier_files() {
   local folder
   for folder in "$state_folder"/files/*; do
@@ -86,7 +86,7 @@ components_to_restart() {
   done
 }
 
-# Takes a snapshot for rollback before a version change, or before a change of etcd settings that could damage the data.
+# Takes an etcd snapshot before a version change, or before a change of etcd settings that could damage the data.
 # Skipped if etcd's manifest is missing, which means that etcd is in the middle of a restart.
 snapshot_first() {
   [[ -e $described/etcd.yaml && -e $manifests/etcd.yaml ]] || return 0

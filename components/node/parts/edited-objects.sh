@@ -19,9 +19,9 @@ edited_objects() {
       NF > 1 && $1 !~ /^(kubeadm|kubectl-rollout)$/ && $2 !~ /^."f:(replicas|trafficDistribution)":...$/ && !seen[object]++ { print object }'
 }
 
-# Backs up the Corefile if it was edited. kubeadm overwrites a Corefile that resembles the default, even if the upstream
-# DNS server differs. The backup is stored in an annotation, so that any control plane can restore it after an
-# interruption.
+# Backs up an edited Corefile, because kubeadm may overwrite it. For example, kubeadm treats a Corefile as the default
+# if only the upstream DNS server differs. The backup is stored in an annotation, so that any control plane can restore
+# it after an interruption.
 save_corefile() {
   local edited data
   edited=$(edited_objects configmap/coredns deployment/coredns)

@@ -29,7 +29,8 @@ remove_node() {
   # then keeps the node. A completed removal deletes the token. The token's description, "leaving", tells other control
   # planes that no join is in progress.
   TOKEN_MINUTES=10080 mint_token "$TOKEN_ID" "$TOKEN_SECRET" "leaving $NODE"
-  # Delete the Node before the etcd member: a missing Node tells join.sh to reset the machine and join again.
+  # Delete the Node before the etcd member, in case this script is interrupted. join.sh rejoins a machine only if its
+  # Node is missing, so it would not repair one that had lost only its etcd member.
   phase "deleting the node"
   kubectl delete node "$NODE" --ignore-not-found >/dev/null
   [[ $POOL != control-plane ]] || delete_mirror_pods "$NODE"

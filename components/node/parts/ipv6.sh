@@ -27,7 +27,8 @@ check_ipv6_address() {
     problem ipv6-address "$IPV6_ADDRESS is on $interface, but $ADDRESS is not; flannel needs both on one interface"
 }
 
-# With accept_ra=1, enabling forwarding makes the kernel drop a default route learned from router advertisements.
+# Reports interfaces that would lose their IPv6 default route when forwarding is enabled. That happens if the route
+# comes from router advertisements and accept_ra is 1.
 check_router_advertisements() {
   local interface
   for interface in $(ip -6 route show default proto ra | sed --quiet 's/.* dev \([^ ]*\).*/\1/p'); do

@@ -3,9 +3,9 @@
 
 turn_limit_seconds=900
 
-# Waits until no other control plane is joining, because etcd accepts only one new member at a time. Relying on
-# kubeadm's retries is unsafe: after a restart, etcd can replay a rejected "member add" and end up with a phantom
-# member.
+# Waits until no other control plane is joining, because etcd accepts only one new member at a time. It is unsafe to let
+# kubeadm retry until etcd accepts. After a restart, etcd can replay a "member add" that it had rejected, and then lists
+# a member that does not exist.
 wait_for_turn() {
   phase "waiting until no other control plane is joining"
   open_pool_lock
@@ -14,8 +14,8 @@ wait_for_turn() {
       "run \`pulumi up\` again; if the machine no longer exists, remove it from the configuration or replace it"
 }
 
-# Takes the join lock if no other control plane is joining. Otherwise pauses, because frequent checks would slow that
-# join down.
+# Takes the control plane pool's lock if no other control plane is joining. Otherwise sleeps before it fails, because
+# frequent checks would slow down the join in progress.
 try_lock_for_join() {
   lock_if no_other_join_is_running && return
   sleep 1

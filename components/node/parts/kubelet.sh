@@ -19,7 +19,7 @@ reconcile_kubelet() {
   # Wait for the Node object, which the next kubeadm command reads. It may not exist yet just after `kubeadm join`.
   wait_for 120 "the kubelet to register its Node" own_node || true
   kubeadm upgrade node phase kubelet-config --patches "$patches_folder" >>"$log_file" 2>&1 || explain_kubeadm
-  # kubeadm leaves a backup of the config on every run.
+  # Delete the backup of the kubelet config that kubeadm leaves behind on every run.
   find /etc/kubernetes/tmp /etc/kubernetes -maxdepth 1 -name 'kubeadm-kubelet-config*' -exec rm --recursive --force {} + 2>/dev/null || true
   reconcile_kubelet_flags
   if [[ $waits == yes || $(kubelet_state) != "$before" ]]; then

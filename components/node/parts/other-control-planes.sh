@@ -96,6 +96,6 @@ other_control_planes() {
     ! is_healthy kube-apiserver >/dev/null 2>&1
     return
   fi
-  # A dual-stack node lists its IPv4 address first.
+  # Keep only each node's first address, which on a dual-stack node is the IPv4 one.
   cut --delimiter ' ' --fields 1 <<<"$addresses" | grep --invert-match --line-regexp --fixed-strings "$ADDRESS" || true
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Protects a node that was not set up by pulumi-kubeadm.
-# Otherwise init.sh and join.sh would mistake the node's files for leftovers of a failed join, and run `kubeadm reset`.
+# Stops init.sh and join.sh if the machine has Kubernetes node files that pulumi-kubeadm did not create.
+# Those scripts would otherwise mistake the files for leftovers of a failed join, and run `kubeadm reset`.
 
 readonly begun_record=/var/lib/pulumi-kubeadm/node-begun
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Helpers for Node names with a suffix.
-# On AWS, a replacement joins before the old machine is removed, so each Node needs a unique name: NODE is
-# worker-1-i3f9a2, and PLACE is the configured name, worker-1. Elsewhere, PLACE equals NODE.
+# Matches Node names to the machine names in the stack configuration.
+# PLACE is the configured name, such as worker-1. On AWS, the Node name (NODE) adds a unique suffix, as in
+# worker-1-i3f9a2, because a replacement joins before the old machine is removed. Elsewhere, PLACE equals NODE.
 : "${PLACE:?}"
 
 has_name_suffix() {
@@ -12,8 +12,9 @@ is_in_same_place() {
   [[ $1 =~ ^$PLACE(-[a-z][0-9a-z]*)?$ ]]
 }
 
-# Whether this Node must be kept. For example, the Node worker-1-i3f9a2 is kept if worker-1 is still in the stack
-# configuration and there is no newer Node named worker-1-*.
+# Whether this Node is still configured and has no replacement yet, in which case admit.sh does not remove it. For
+# example, true for worker-1-i3f9a2 if worker-1 is in the stack configuration and no newer Node is named worker-1-*.
+# Always false for a Node name without a suffix.
 is_newest_in_configured_place() {
   local places names name last=""
   has_name_suffix && is_this_machine || return 1

@@ -6,12 +6,12 @@ preflight() {
   check_system
   check_cgroup
   check_clock "$CA_CERTIFICATE"
-  # This function is left out on auto scaling instances, so that their script fits EC2's size limit for user data.
+  # Run check_pod_network if it is defined. Auto scaling instances omit it, to fit EC2's size limit for user data.
   ! declare -F check_pod_network >/dev/null || check_pod_network
   if ! is_node; then
     check_resources
     check_ports
-    # This function is left out on auto scaling instances, which are always new and have no old CNI files.
+    # Run this check if it is defined. Auto scaling instances omit it, because they never have old CNI files.
     ! declare -F check_other_pod_networks >/dev/null || check_other_pod_networks
   fi
   check_endpoint
@@ -26,7 +26,8 @@ check_system() {
   esac
   [[ -s /etc/machine-id ]] || problem machine-id "/etc/machine-id is empty; run systemd-machine-id-setup"
   check_commands curl openssl ss tar
-  # kube-proxy has its own iptables, but resetting the machine needs the host's iptables to remove kube-proxy's rules.
+  # Require iptables on the host if kube-proxy will use iptables mode. kube-proxy brings its own binary, but resetting
+  # the machine needs the host's binary to remove kube-proxy's rules.
   if [[ $KUBE_PROXY_MODE == iptables ]] || { [[ $KUBE_PROXY_MODE == auto ]] && ! command -v nft >/dev/null; }; then
     check_commands iptables
   fi

@@ -7,8 +7,8 @@
 readonly kube_proxy_mark=$state_folder/kube-proxy-changes
 
 # Uploads the configuration to kubeadm's ConfigMaps and updates the addons. As in `kubeadm upgrade`, the addons are
-# updated only once all API servers run the new version. A checksum annotation marks the work as done. It is written
-# last, so an interrupted run is repeated.
+# updated only once all API servers run the new version. Finally saves the configuration's checksum in an annotation.
+# Later runs do nothing while that checksum matches. An interrupted run saves none, so its work is repeated.
 reconcile_cluster_config() {
   local recorded
   choose_kube_proxy_mode

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Applies a phase of a key rotation to a running node.
-# CA_BUNDLE holds the trusted cluster CA certificates, starting with the CA that issues certificates. Components are
+# Updates a running node's CAs, keys and certificates for the current phase of a key rotation.
+# CA_BUNDLE holds the trusted cluster CA certificates, starting with the CA that issues certificates. Static pods are
 # marked for restart before their files change, so that the restart still happens after an interrupted run.
 : "${CA_BUNDLE:?}" "${ROLE:?}" "${FILE_PATHS[@]-}" "${FILE_CONTENTS[@]-}"
 : "${log_file?}"

@@ -66,7 +66,8 @@ restart_static_pods() {
 }
 
 # Upgrades the kubelet while the static pods are stopped, because a minor version upgrade of the kubelet would abruptly
-# restart running pods. If the new kubelet rejects the old configuration, the upgrade is rolled back and retried later.
+# restart running pods. The kubelet's configuration is not updated yet. If the new kubelet rejects it, the old kubelet
+# is restored, and reconcile_kubelet later upgrades the binary and the configuration together.
 upgrade_kubelet() {
   ! has_program kubelet || return 0
   back_up_kubelet

@@ -18,8 +18,8 @@ open_pool_lock() {
   exec 8>"/run/pulumi-kubeadm-$POOL.lock"
 }
 
-# lock_if CHECK: takes the node pool's lock, and keeps it only if the command CHECK succeeds. Holding it after a failed
-# check could deadlock with another node.
+# lock_if CHECK: takes the node pool's lock, and keeps it only if the command CHECK succeeds. Otherwise releases it to
+# avoid a deadlock: CHECK may be waiting for another node that needs the lock.
 lock_if() {
   if ! flock --nonblock 8; then
     echo "another node of the pool $POOL is joining, being drained or leaving"
