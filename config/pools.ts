@@ -151,3 +151,9 @@ function resolveNodeCount(text: string, count: number): number {
     const number = Number(text.replace("%", ""));
     return Math.max(1, text.endsWith("%") ? Math.ceil((number * count) / 100) : number);
 }
+
+/**
+ * The kubelet defaults of autoscaling pools; they override the cluster-wide settings. An instance stops its pods
+ * gracefully when AWS terminates it. Spot instances get 120 s of notice.
+ */
+export const autoscalingKubelet = { shutdownGracePeriod: "90s", shutdownGracePeriodCriticalPods: "20s" };

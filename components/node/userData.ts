@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
+import { autoscalingKubelet } from "../../config/pools";
 import { mergeSettings } from "./componentConfig";
 import { join as joinScript, prepare as prepareScript } from "./scripts";
 import type { JoiningArgs, JoiningContext } from "./context";
@@ -27,10 +28,6 @@ const instance = {
         "topology.kubernetes.io/zone": "@ZONE@",
     },
 } as const;
-
-// Graceful node shutdown: an instance terminated by its Auto Scaling group or by a Spot interruption stops its pods
-// first. Spot gives 120 s of notice.
-const gracefulShutdown = { shutdownGracePeriod: "90s", shutdownGracePeriodCriticalPods: "20s" };
 
 export interface UserDataArgs {
     readonly pool: Pick<SelfJoiningPool, "name" | "parameter" | "group" | "hook">;
@@ -107,7 +104,7 @@ function instanceJoinArgs(
         },
         role: "worker",
         taints,
-        kubelet: mergeSettings(gracefulShutdown, kubelet),
+        kubelet: mergeSettings(autoscalingKubelet, kubelet),
         kubeletExtraArgs: context.kubeletFlags[pool],
         containerd,
         context,

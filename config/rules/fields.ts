@@ -1,6 +1,7 @@
 import { nearest } from "../../base/names";
 import type { ClusterConfig } from "../clusterConfig";
 import { isOverriddenByFlag, kubeletFlagsOf } from "../kubeletFlags";
+import { autoscalingKubelet } from "../pools";
 import { otherVersionProblem, tableOf } from "../tables/upstream";
 import { typeProblem } from "../values/kinds";
 import { isMap, type Json } from "../values/readers";
@@ -70,13 +71,12 @@ export function kubeletRules(config: ClusterConfig): string[] {
     const version = config.kubernetesVersion;
     const patches = patchesOf("kubeletconfiguration", config.patches).join("\n");
     const flags = kubeletFlagsOf(config);
-    const combined = (layers: readonly Fields[], preset?: string): string[] =>
+    const combined = (layers: readonly Fields[]): string[] =>
         combinationProblems(
             kubeletCombinations,
             layers,
             version,
             (field) =>
-                field === preset ||
                 patches.includes(field) ||
                 isOverriddenByFlag(flags, field) ||
                 isInvalid(field, layers, kubelet, version),
@@ -87,14 +87,20 @@ export function kubeletRules(config: ClusterConfig): string[] {
         ...Object.entries(config.workerPools).flatMap(([pool, settings]) =>
             [
                 ...fieldProblems(settings.kubelet, kubelet, version),
-                // Skip the rules that read shutdownGracePeriod in autoscaling pools. The rules assume the kubelet's
-                // default for that field, and these pools have a different one.
-                ...combined([config.kubelet, settings.kubelet], settings.autoscaling && "shutdownGracePeriod").filter(
-                    (problem) => !shared.includes(problem),
-                ),
+                ...combined([config.kubelet, settings.autoscaling ? autoscalingKubelet : {}, settings.kubelet])
+                    .filter((problem) => !shared.includes(problem))
+                    .map((problem) => (settings.autoscaling ? withAutoscalingDefaults(problem) : problem)),
             ].map((problem) => `workerPools: ${pool}: kubelet: ${problem}`),
         ),
     ];
+}
+
+/** Adds the defaults of autoscaling pools to an error that involves them, since the user never wrote these values. */
+function withAutoscalingDefaults(problem: string): string {
+    const defaults = Object.entries(autoscalingKubelet);
+    return defaults.some(([field]) => problem.includes(field))
+        ? `${problem} (autoscaling pools default to ${defaults.map((entry) => entry.join(": ")).join(" and ")}; to disable these, set both to 0s in the pool)`
+        : problem;
 }
 
 /**

@@ -5,6 +5,13 @@ type Given = Record<string, unknown>;
 
 const gates = (text: string): Given => ({ apiServerExtraArgs: { "feature-gates": text } });
 const pool = (kubelet: Given): Given => ({ workerPools: { gpu: { count: 1, kubelet } } });
+const autoscalingPool = (kubelet: Given): Given => ({
+    platform: "aws",
+    awsZones: ["eu-central-1a", "eu-central-1b"],
+    awsAllowedCidrs: ["203.0.113.7/32"],
+    workerPools: { batch: { autoscaling: { min: 1, max: 3 }, kubelet } },
+});
+const byPriority = { shutdownGracePeriodByPodPriority: [{ priority: 0, shutdownGracePeriodSeconds: 9 }] };
 const container = (name: string, fields: Given): string =>
     JSON.stringify({ spec: { containers: [{ name, ...fields }] } });
 const apiServer = (fields: Given): Given => ({
@@ -43,6 +50,11 @@ describe("settings with which a component would not work", () => {
         ],
         [{ kubelet: { cpuManagerPolicy: "static" }, ...pool({}) }, "cpuManagerPolicy: static needs reserved CPU"],
         [{ kubelet: { shutdownGracePeriodCriticalPods: "30s" } }, "must not exceed shutdownGracePeriod"],
+        [autoscalingPool({ shutdownGracePeriod: "10s" }), "and shutdownGracePeriodCriticalPods: 20s"],
+        [autoscalingPool({ shutdownGracePeriod: "0s" }), "set both to 0s in the pool"],
+        [autoscalingPool({ shutdownGracePeriodCriticalPods: "2m" }), "pools default to shutdownGracePeriod: 90s"],
+        [autoscalingPool(byPriority), "mutually exclusive"],
+        [{ ...autoscalingPool({}), kubelet: byPriority }, "batch: kubelet: shutdownGracePeriodByPodPriority and"],
         [
             { apiServerExtraArgs: { "oidc-issuer-url": "https://id.test" } },
             "oidc-issuer-url requires you to also set oidc-client-id",
@@ -71,6 +83,9 @@ describe("settings with which a component would not work", () => {
     }
 
     const accepted: Given[] = [
+        autoscalingPool({ shutdownGracePeriodCriticalPods: "30s" }),
+        autoscalingPool({ ...byPriority, shutdownGracePeriod: "0s", shutdownGracePeriodCriticalPods: "0s" }),
+        { ...autoscalingPool({}), kubelet: { shutdownGracePeriod: "10s" } },
         { ...gates("MemoryManager=true"), kubernetesVersion: "1.35.5" },
         { etcdExtraArgs: { "feature-gates": "InitialCorruptCheck=true" } },
         {
