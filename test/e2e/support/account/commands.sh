@@ -11,6 +11,17 @@ if [[ ${0##*/} == bin.js ]]; then
   esac
 fi
 
+# The scripts of the simulated cluster call these two as well, from their own folder and without AWS_STAND_IN.
+case ${0##*/} in
+timeout)
+  [[ $* != */dev/tcp/*/22 ]] || exit 0
+  [[ $* != */dev/tcp/* ]] || exit 1
+  while [[ $1 == --* ]]; do shift; done
+  exec "${@:2}"
+  ;;
+sleep) exec /bin/sleep 0.2 ;;
+esac
+
 shopt -s nullglob
 cd "$AWS_STAND_IN/account"
 
@@ -56,7 +67,5 @@ hold() {
 case ${0##*/} in
 aws) aws "$@" ;;
 kubectl) kubectl "$@" ;;
-timeout) if [[ $* == */dev/tcp/* ]]; then [[ $* == */22 ]]; else exec "${@:2}"; fi ;;
-sleep) command -p sleep 0.2 ;;
 docker | curl) exit 1 ;;
 esac
