@@ -77,7 +77,7 @@ async function run(action: "up" | "destroy", stack: Stack, settings: string, sou
 function reportMissingEntry(cluster: Stack, { kubeconfig }: Outputs): void {
     const remedy = `set kubeconfigs: {app: {role: edit, namespaces: [default]}} in Pulumi.${cluster.name}.yaml, and run npm start`;
     if (kubeconfig === undefined || existsSync(join(cluster.folder, accessSettings))) {
-        throw new Error(`the cluster has no kubeconfig for the app; ${remedy}`);
+        throw new Error(`the cluster stack exports no kubeconfig for the example app; ${remedy}`);
     }
     console.error(
         `warning: the app's Pulumi state will contain the admin kubeconfig and the SSH key; to avoid that, ${remedy}`,

@@ -99,7 +99,7 @@ async function approveUpgrade(update: Update, opts: pulumi.InvokeOptions): Promi
     const read: ReadApi = async (paths) => {
         const { api, bodies = [] } = await inspect(update, opts, paths);
         if (api !== "live") {
-            await advise(`the checks before the upgrade could not read ${paths.join(", ")}`, opts.parent);
+            await advise(`the pre-upgrade checks could not read ${paths.join(", ")}`, opts.parent);
         }
         return bodies;
     };

@@ -11,7 +11,7 @@ main() {
   one_at_a_time
   wait_for_api
   refuse_other_networks
-  phase "recording the pool sizes"
+  phase "recording the desired node counts in the cluster"
   recorded=$(kubectl --namespace kube-system get configmap pulumi-kubeadm --ignore-not-found --output 'jsonpath={.data.names}')
   apply_objects <<RECORD
 apiVersion: v1

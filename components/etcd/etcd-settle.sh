@@ -102,7 +102,7 @@ back_up_etcd() {
 
 roll_back() {
   local output
-  output=$(last_words etcd)
+  output=$(journal_tail etcd)
   mv "$before/etcd.service" "$unit_file"
   mv "$before/etcd" /usr/local/bin/etcd
   mv "$before/release" /usr/local/lib/pulumi-kubeadm/etcd

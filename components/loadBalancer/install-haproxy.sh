@@ -6,17 +6,17 @@
 config_file=/etc/haproxy/haproxy.cfg
 
 main() {
-  local before words
+  local before output
   one_at_a_time
   if ! command -v haproxy >/dev/null; then
     phase "installing HAProxy"
     command -v apt-get >/dev/null ||
-      fail "there is no HAProxy, and no apt-get to install it with" "the machine is neither Debian nor Ubuntu" \
+      fail "HAProxy is not installed, and apt-get is not available" "the machine is neither Debian nor Ubuntu" \
         "install HAProxy, then run \`pulumi up\` again"
     # Retry `apt-get update`: apt can wait for the dpkg lock, but fails at once if the package lists are locked.
-    wait_for 300 "the lists of packages" apt-get --quiet update ||
-      fail "the lists of packages cannot be read: $LAST_SEEN" "another program keeps their lock, or the machine does not reach its sources" \
-        "put right what it says, then run \`pulumi up\` again"
+    wait_for 300 "the package lists" apt-get --quiet update ||
+      fail "apt-get update failed: $LAST_SEEN" "another process holds apt's lock, or the package repositories are unreachable" \
+        "fix the reported error, then run \`pulumi up\` again"
     DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=300 install --yes --quiet haproxy >/dev/null
   fi
   phase "configuring HAProxy"
@@ -24,17 +24,17 @@ main() {
   put_file "$CA_FILE" 0644 "$CA_CERTIFICATE"
   # Only root may read the file, because the user's extra lines may contain password hashes.
   put_file "$config_file.new" 0600 "$(config_for_version)"
-  words=$(haproxy -c -f "$config_file.new" 2>&1) ||
-    fail "HAProxy refuses its configuration, and keeps the one before: $(first_alert "$words")" "a line of the key haproxy, most likely" \
-      "put right what it names; without that key this is a defect of the program, please report it"
+  output=$(haproxy -c -f "$config_file.new" 2>&1) ||
+    fail "HAProxy rejects the new configuration, and keeps the previous one: $(first_alert "$output")" "probably an invalid line in the config key haproxy" \
+      "correct that line; if the key is not set, please report this as a bug"
   [[ -e $config_file.before || ! -e $config_file ]] || ln "$config_file" "$config_file.before"
   mv "$config_file.new" "$config_file"
   systemctl enable --quiet haproxy
   before=$(worker)
   if ! systemctl reload-or-restart haproxy || ! wait_for 15 "HAProxy to load its configuration" has_another_worker "$before"; then
-    put_back
+    roll_back
   fi
-  wait_for 30 "HAProxy to listen" listens || fail "HAProxy does not listen on 6443" "see journalctl -u haproxy" "put right what it says"
+  wait_for 30 "HAProxy to listen" listens || fail "HAProxy does not listen on 6443" "see journalctl -u haproxy" "fix the reported error"
   rm --force "$config_file.before"
   record_files "$config_file" "$CA_FILE"
 }
@@ -66,15 +66,15 @@ first_alert() {
   grep --max-count 1 ALERT <<<"$1" | sed 's/.*ALERT\] *([0-9]*) : //' | cut -c1-300 || true
 }
 
-put_back() {
-  local words
-  words=$(journalctl --unit haproxy --no-pager --since=-1min --output cat) || true
+roll_back() {
+  local output
+  output=$(journalctl --unit haproxy --no-pager --since=-1min --output cat) || true
   if [[ -e $config_file.before ]]; then
     mv "$config_file.before" "$config_file"
     systemctl reload-or-restart haproxy || true
   fi
-  fail "HAProxy does not load its configuration: $(first_alert "$words")" "a line of the key haproxy, most likely; the configuration before was put back" \
-    "set right what it complains of, then run \`pulumi up\` again"
+  fail "HAProxy does not load its configuration: $(first_alert "$output")" "probably an invalid line in the config key haproxy; the change was rolled back" \
+    "fix the reported error, then run \`pulumi up\` again"
 }
 
 listens() {

@@ -10,7 +10,7 @@ main() {
   wait_for_api
   if [[ ${1:-} == delete ]]; then
     if is_newest_in_configured_place; then
-      phase "keeping the node, because no other machine has replaced it"
+      phase "not removing the node: it is still configured, and no other machine has replaced it"
       return
     fi
     remove_node

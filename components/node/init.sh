@@ -59,7 +59,7 @@ endpoint_is_free() {
 annotate_node() {
   wait_for 60 "the API server to annotate the Node" kubectl \
     annotate --overwrite node "$NODE" "pulumi-kubeadm/machine=$IDENTITY" ||
-    fail "the Node could not be annotated: $LAST_SEEN" "the API server of this machine does not answer" "see the API server's log"
+    fail "the Node could not be annotated: $LAST_SEEN" "the API server on this machine does not answer" "see the API server's log"
 }
 
 # Deletes the stale objects that the snapshot restored:

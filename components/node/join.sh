@@ -12,8 +12,8 @@ main() {
   else
     export NO_PROXY="*" no_proxy="*"
   fi
-  if is_member && is_known; then
-    phase "is a member"
+  if is_member && node_exists; then
+    phase "already joined the cluster"
     return
   fi
   clear_leftovers leave_cluster
@@ -30,10 +30,10 @@ main() {
 }
 
 # Whether this machine's Node still exists. If not, the node was removed and must join again.
-is_known() {
-  wait_for 120 "the cluster to say whether it is a node" own_node name ||
-    fail "the cluster does not say whether this machine is a node: $LAST_SEEN" "no API server answers, or the kubelet's certificate has ended" \
-      "bring the API servers back, or replace this machine"
+node_exists() {
+  wait_for 120 "the API server to answer" own_node name ||
+    fail "could not check whether the Node exists: $LAST_SEEN" "no API server answers, or the kubelet certificate has expired" \
+      "repair the control planes, or replace this machine"
   # Match a whole line, because the output may also contain warnings.
   grep --quiet --line-regexp --fixed-strings "node/$NODE" <<<"$LAST_SEEN"
 }
@@ -49,14 +49,14 @@ own_node() {
 leave_cluster() {
   systemctl stop kubelet
   if [[ -s /etc/kubernetes/admin.conf ]]; then
-    wait_for 60 "its Node to be deleted" kubectl delete node "$NODE" --ignore-not-found ||
-      fail "the Node of an interrupted join could not be deleted: $LAST_SEEN" "the cluster does not answer" "bring the other control planes back first"
+    wait_for 60 "the Node to be deleted" kubectl delete node "$NODE" --ignore-not-found ||
+      fail "the Node of an interrupted join could not be deleted: $LAST_SEEN" "the cluster does not answer" "repair the other control planes first"
     [[ $HAS_ETCD != true ]] || remove_member "https://$ADDRESS:2380" ||
-      fail "the etcd member of an interrupted join could not be taken out" "the cluster does not answer" "bring the other control planes back first"
+      fail "the etcd member of an interrupted join could not be removed" "the cluster does not answer" "repair the other control planes first"
   elif [[ -s /etc/kubernetes/kubelet.conf ]]; then
     # kubeadm refuses to join while a Ready Node with the same name exists, and a kubelet is not allowed to delete its
     # own Node. So wait for the Node to become NotReady. If the wait times out, try to join anyway.
-    wait_for 120 "its Node to be NotReady" own_node_is_not_ready || true
+    wait_for 120 "the Node to be NotReady" own_node_is_not_ready || true
   fi
 }
 

@@ -9,7 +9,7 @@ main() {
   phase "checking the machine"
   preflight
   claim containerd kubeadm kubelet kubectl
-  phase "preparing the kernel"
+  phase "configuring the kernel"
   prepare_kernel
   order_shutdown_delays
   install_credential_provider
@@ -19,9 +19,9 @@ main() {
   # gets a full installation below.
   if is_node && [[ -e /etc/kubernetes/pulumi-kubeadm/member ]]; then
     if [[ $ROLE == control-plane ]]; then
-      renew_ended_certificates
+      renew_expired_certificates
     fi
-    phase "fetching what it will run"
+    phase "downloading binaries and images"
     fetch_ahead
     return
   fi
@@ -33,7 +33,7 @@ main() {
   install_kubelet_unit || true
   systemctl enable --quiet kubelet
   if [[ $ROLE == control-plane ]]; then
-    phase "installing etcd's tools"
+    phase "installing etcdctl and etcdutl"
     install_etcd_programs etcdctl etcdutl
     # Remove the lost+found of a dedicated etcd disk, because kubeadm requires an empty data directory.
     rmdir /var/lib/etcd/lost+found 2>/dev/null || true
@@ -49,9 +49,9 @@ prepare_kernel() {
   write_file /etc/modules-load.d/kubernetes.conf 0644 $'overlay\nbr_netfilter\nnf_conntrack' || true
   modprobe --quiet --all overlay br_netfilter nf_conntrack || true
   [[ -e /proc/sys/net/bridge/bridge-nf-call-iptables ]] ||
-    fail "the kernel has no br_netfilter" "the module is neither built in nor loadable" "install the kernel's modules package"
+    fail "the kernel has no br_netfilter" "the module is neither built in nor loadable" "install the kernel modules package"
   grep --quiet overlay /proc/filesystems ||
-    fail "the kernel has no overlay file system" "the module is neither built in nor loadable" "install the kernel's modules package"
+    fail "the kernel has no overlay file system" "the module is neither built in nor loadable" "install the kernel modules package"
   write_file /etc/sysctl.d/90-kubernetes.conf 0644 "$(kernel_settings)" || true
   sysctl --quiet --load=/etc/sysctl.d/90-kubernetes.conf
   if [[ $KEEP_SWAP == true ]]; then

@@ -22,7 +22,7 @@ export const prepareControlPlane = prepare.with(
     "etcd-tools.sh",
     "api-server.sh",
     "certificate-files.sh",
-    "ended-certificates.sh",
+    "expired-certificates.sh",
 );
 export const prepareWorker = prepare.with("pod-network.sh", "earlier-use.sh");
 export const init = new Script(

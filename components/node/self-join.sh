@@ -7,26 +7,26 @@ readonly token_pattern='^[a-z0-9]{6}\.[a-z0-9]{16}$'
 
 main() {
   local token pool=$NODE
-  phase "asking what instance it is"
+  phase "reading the instance metadata"
   wait_for 120 "the instance metadata service" describe_instance ||
-    fail "the instance does not say what it is: $LAST_SEEN" "the metadata service is off or does not answer" \
-      "look at the metadata options of the launch template"
+    fail "could not read the instance metadata: $LAST_SEEN" "the metadata service is off or does not answer" \
+      "check the metadata options of the launch template"
   eval "$LAST_SEEN"
-  echo "$pool: is $NODE at ${address:?}"
+  echo "$pool: this instance is $NODE at ${address:?}"
   install_packages
-  run_part 900 "$PREPARE"
-  phase "reading the pool's token"
-  wait_for 600 "a token in the parameter $PARAMETER" slowly read_token ||
-    fail "there is no token: $LAST_SEEN" "no control plane has handed one over, or the instance's role may not read it" \
-      "look at journalctl -u pulumi-kubeadm-join-token on the control planes, and at the policy of the instance's role"
+  run_script 900 "$PREPARE"
+  phase "reading the join token"
+  wait_for 600 "a join token in the SSM parameter $PARAMETER" with_backoff read_token ||
+    fail "could not read the join token: $LAST_SEEN" "no control plane has published a token, or the IAM role lacks permission" \
+      "see journalctl -u pulumi-kubeadm-join-token on the control planes, and check the IAM role"
   token=$LAST_SEEN
-  run_part 1500 "$JOIN"
-  phase "telling the group $GROUP that it has joined"
-  wait_for 300 "the group's answer" slowly complete_launch ||
-    fail "the group was not told that this instance has joined: $LAST_SEEN" "the instance's role may not, or there is no way to the service" \
-      "look at the role's policy autoscaling:CompleteLifecycleAction and at the route to the service's endpoint; an hour after its start the group ends it"
+  run_script 1500 "$JOIN"
+  phase "completing the lifecycle hook of the Auto Scaling group $GROUP"
+  wait_for 300 "the Auto Scaling API to answer" with_backoff complete_launch ||
+    fail "could not complete the lifecycle hook: $LAST_SEEN" "the IAM role lacks permission, or the Auto Scaling API is unreachable" \
+      "allow autoscaling:CompleteLifecycleAction, and check the routes; AWS terminates this instance an hour after launch"
   systemctl disable --quiet pulumi-kubeadm-self-join.service
-  phase "has joined"
+  phase "joined the cluster"
 }
 
 # Prints shell assignments of the instance's metadata. Each value is validated, because it is inserted into the prepare
@@ -56,9 +56,9 @@ install_packages() {
   apt-get --quiet --quiet --option DPkg::Lock::Timeout=300 install --yes --no-install-recommends "${missing[@]}"
 }
 
-# slowly COMMAND: runs the command, and sleeps for 10 to 15 s if it fails. Many instances may be retrying at the same
+# with_backoff COMMAND: runs the command, and sleeps for 10 to 15 s if it fails. Many instances may be retrying at the same
 # time, and they share the account's AWS API rate limit.
-slowly() {
+with_backoff() {
   "$@" && return
   sleep $((10 + RANDOM % 6))
   return 1
@@ -71,7 +71,7 @@ read_token() {
     return 1
   }
   [[ $value =~ $token_pattern ]] || {
-    echo "the parameter holds no token yet"
+    echo "the SSM parameter has no join token yet"
     return 1
   }
   echo "$value"
@@ -91,8 +91,8 @@ complete_launch() {
   }
 }
 
-# run_part LIMIT TEXT: replaces placeholders such as @INSTANCE@ in the script TEXT, then runs it with a time limit.
-run_part() {
+# run_script LIMIT TEXT: replaces placeholders such as @INSTANCE@ in the script TEXT, then runs it with a time limit.
+run_script() {
   local text=$2
   text=${text//@INSTANCE@/"$NODE"}
   text=${text//@ADDRESS@/"$address"}

@@ -14,15 +14,15 @@ main() {
   one_at_a_time
   read_former
   if [[ ${1:-} == delete ]]; then
-    phase "giving kernel parameters their values from before"
-    put_back "${!former[@]}"
+    phase "restoring the previous kernel parameters"
+    roll_back "${!former[@]}"
     rm --force "$settings" "$modules"
     return
   fi
   phase "setting kernel parameters"
   set_parameters
-  forget_others
-  write_file "$settings" 0644 "$(described)" || true
+  roll_back_removed
+  write_file "$settings" 0644 "$(settings_text)" || true
 }
 
 read_former() {
@@ -35,24 +35,24 @@ read_former() {
 
 # Sets the configured parameters. If the kernel rejects one, rolls back those already set.
 set_parameters() {
-  local parameter name words
+  local parameter name output
   local -A now=()
   for parameter in "${PARAMETERS[@]}"; do
     name=${parameter%%=*}
     [[ -f $(path_of "$name") ]] ||
-      fail "the kernel has no parameter $name" "its name has a mistake, or a module that brings it is not loaded at boot" \
-        "correct it in sysctls, or name the module in a file in /etc/modules-load.d and load it"
+      fail "the kernel has no parameter $name" "the name is wrong, or its kernel module is not loaded" \
+        "correct the name in sysctls, or load the module and add it to /etc/modules-load.d"
   done
   for parameter in "${PARAMETERS[@]}"; do
     name=${parameter%%=*}
     wanted[$name]=${parameter#*=}
     now[$name]=$(value_of "$name")
-    if ! words=$(set_parameter "$name" "${wanted[$name]}" 2>&1); then
+    if ! output=$(set_parameter "$name" "${wanted[$name]}" 2>&1); then
       for name in "${!now[@]}"; do
         set_parameter "$name" "${now[$name]}" 2>/dev/null || true
       done
-      fail "the kernel does not take ${parameter/=/ = }: ${words##*: }" "the value is out of its range, or the parameter can only be read" \
-        "correct it in sysctls"
+      fail "the kernel rejects ${parameter/=/ = }: ${output##*: }" "the value is out of range, or the parameter is read-only" \
+        "correct the value in sysctls"
     fi
   done
   for name in "${!wanted[@]}"; do
@@ -60,26 +60,26 @@ set_parameters() {
   done
 }
 
-forget_others() {
+roll_back_removed() {
   local name
   for name in "${!former[@]}"; do
     [[ -z ${wanted[$name]+is} ]] || continue
-    put_back "$name"
+    roll_back "$name"
     unset "former[$name]"
   done
 }
 
-# put_back NAME...: restores the original values where possible. Some sysctls are write-only, and some reject their
+# roll_back NAME...: restores the original values where possible. Some sysctls are write-only, and some reject their
 # earlier value.
-put_back() {
+roll_back() {
   local name
   for name in "$@"; do
     [[ -z ${former[$name]} || ${former[$name]} == "$(value_of "$name")" ]] || set_parameter "$name" "${former[$name]}" 2>/dev/null ||
-      echo "$NODE: $name stays as it is until the machine restarts"
+      echo "$NODE: $name keeps its value until the machine restarts"
   done
 }
 
-described() {
+settings_text() {
   local parameter name
   echo "# Written by pulumi-kubeadm; the key is sysctls."
   for parameter in "${PARAMETERS[@]}"; do

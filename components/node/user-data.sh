@@ -10,7 +10,7 @@ main() {
   # restarts, for example during an unattended upgrade.
   put_file /etc/systemd/networkd.conf.d/50-pulumi-kubeadm.conf 0644 \
     $'[Network]\nManageForeignRoutes=no\nManageForeignRoutingPolicyRules=no'
-  phase "leaving the service $unit"
+  phase "installing the service $unit"
   write_file "$program" 0700 "$SELF_JOIN" || true
   write_file "/etc/systemd/system/$unit.service" 0644 "$(service)" || true
   systemctl daemon-reload

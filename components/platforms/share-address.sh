@@ -8,15 +8,15 @@ main() {
     delete_share
     return
   fi
-  phase "sharing the virtual address $VIRTUAL_ADDRESS"
+  phase "configuring keepalived for the virtual IP $VIRTUAL_ADDRESS"
   shares_address || refuse_existing_keepalived
   save_desired_config
   install_keepalived
   put_file "$keepalived_config" 0600 "$(with_leaving_peers)"
   systemctl enable --quiet keepalived
   systemctl reload-or-restart keepalived ||
-    fail "keepalived does not start: $(last_words keepalived)" "this keepalived version probably lacks a required option" "install a newer keepalived"
-  wait_for 30 "a machine to have $VIRTUAL_ADDRESS" address_is_held ||
+    fail "keepalived does not start: $(journal_tail keepalived)" "this keepalived version probably lacks a required option" "install a newer keepalived"
+  wait_for 30 "a machine to hold the virtual IP $VIRTUAL_ADDRESS" address_is_held ||
     fail "no machine has $VIRTUAL_ADDRESS" "keepalived runs here, but the machine that holds the address is unreachable" \
       "see journalctl -u keepalived, and allow VRRP (IP protocol 112) and TCP port 6443 between the machines"
   checksum >>"$address_shares"
@@ -53,7 +53,7 @@ install_keepalived() {
   ! command -v keepalived >/dev/null || return 0
   phase "installing keepalived"
   command -v apt-get >/dev/null ||
-    fail "there is no keepalived, and no apt-get to install it with" "the machine is neither Debian nor Ubuntu" \
+    fail "keepalived is not installed, and apt-get is not available" "the machine is neither Debian nor Ubuntu" \
       "install keepalived, then run \`pulumi up\` again"
   wait_for 300 "the package lists" apt-get --quiet update ||
     fail "apt-get update failed: $LAST_SEEN" "another process holds apt's lock, or the package repositories are unreachable" \

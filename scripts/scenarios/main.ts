@@ -17,11 +17,16 @@ interface Options {
 const program: Command = new Command("npm run test:day2 --")
     .description(`Runs the scenarios that have not passed on the current code. Saves results in ${recordFile}.`)
     .argument("[names...]", "only these scenarios")
-    .requiredOption("--all", "use the record")
-    .option("--list", "print the record, and run nothing")
-    .addOption(new Option("--unaffected <reason>", "keep earlier passes, and run nothing").conflicts("list"))
-    .option("--online", "download the software")
-    .option("--offline", "build the software")
+    .requiredOption("--all", "skip the scenarios that already have a recorded pass")
+    .option("--list", "print the last result of each scenario, and run nothing")
+    .addOption(
+        new Option(
+            "--unaffected <reason>",
+            "mark earlier passes as still valid after a code change, and run nothing",
+        ).conflicts("list"),
+    )
+    .option("--online", "download Pulumi and Kubernetes")
+    .option("--offline", "build Pulumi and Kubernetes from source")
     .action(main);
 
 async function main(names: readonly string[], options: Options): Promise<void> {

@@ -53,8 +53,8 @@ check() {
 # check_healthy PHASE NODES: checks that the cluster is healthy and has this many Ready nodes. PHASE labels the results.
 check_healthy() {
   check "$1: $2 nodes are Ready" soon nodes_are "$2"
-  check "$1: npm run status finds it healthy" soon pulumi_kubeadm status
-  check "$1: another up finds nothing to do" pulumi_kubeadm pulumi up --yes --skip-preview --suppress-outputs --expect-no-changes
+  check "$1: npm run status reports a healthy cluster" soon pulumi_kubeadm status
+  check "$1: a second pulumi up changes nothing" pulumi_kubeadm pulumi up --yes --skip-preview --suppress-outputs --expect-no-changes
 }
 
 configure() {

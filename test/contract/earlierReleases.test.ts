@@ -1,6 +1,12 @@
 import assert from "node:assert/strict";
 import { EventLog } from "../e2e/support/events";
-import { firstRelease, previousRelease, secondFormatRelease, thirdFormatRelease } from "../support/earlierRelease";
+import {
+    firstRelease,
+    fourthFormatRelease,
+    previousRelease,
+    secondFormatRelease,
+    thirdFormatRelease,
+} from "../support/earlierRelease";
 import { withStackOf } from "./support/earlierStack";
 import { up } from "./support/mistakes";
 import { requireEngine } from "./support/requireEngine";
@@ -10,6 +16,7 @@ const releases = [
     { commit: previousRelease, gains: "dev-state-record" },
     { commit: secondFormatRelease, gains: "worker-rollout" },
     { commit: thirdFormatRelease, updates: "dev-state-record" },
+    { commit: fourthFormatRelease, hasCurrentFormat: true },
 ];
 
 /** Resources of a worker that the pool's rollout has superseded. Deleting them runs nothing. */
@@ -17,9 +24,9 @@ const superseded = /^worker-\d-(prepare|drain|settle|membership|token|kubelet(-k
 /** Steps that are replaced in order to run again. */
 const rerun = ["dev-dns", "worker-rollout", ...[1, 2, 3].map((number) => `control-plane-${number}-membership`)];
 
-for (const { commit, gains, updates = "worker-1-admit" } of releases) {
+for (const { commit, gains, hasCurrentFormat, updates = "worker-1-admit" } of releases) {
     describe(`a stack of commit ${commit}`, () => {
-        it("keeps its machines, keys and nodes in one update, after which that commit refuses it", function () {
+        it("keeps its machines, keys and nodes in one update, after which a release with an older format refuses it", function () {
             requireEngine(this);
             withStackOf(commit, this, (stack, earlier) => {
                 const { program } = stack;
@@ -38,13 +45,15 @@ for (const { commit, gains, updates = "worker-1-admit" } of releases) {
                     [],
                 );
                 assert.ok(steps.some(({ op, name }) => op === "update" && name === updates));
-                stack.program = earlier;
-                assert.match(
-                    stack.withConfig({}, ...up).stdout,
-                    /is not readable by this version|this version of the program cannot read/,
-                );
-                assert.deepEqual(stack.log(), []);
-                stack.program = program;
+                if (!hasCurrentFormat) {
+                    stack.program = earlier;
+                    assert.match(
+                        stack.withConfig({}, ...up).stdout,
+                        /is not readable by this version|this version of the program cannot read/,
+                    );
+                    assert.deepEqual(stack.log(), []);
+                    stack.program = program;
+                }
                 assert.deepEqual(new EventLog(stack.up({})).work(), []);
             });
         });

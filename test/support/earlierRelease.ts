@@ -11,6 +11,8 @@ export const previousRelease = "c4a79cb";
 export const secondFormatRelease = "81a92c3";
 /** The last commit with format 3. */
 export const thirdFormatRelease = "e53b132";
+/** A commit with format 4 in which every script differs from today's. */
+export const fourthFormatRelease = "09a46dd";
 
 /** Extracts a commit into a new folder. Skips the hook's suite if this clone lacks the commit. */
 export function programOf(commit: string, hook: Mocha.Context): string {

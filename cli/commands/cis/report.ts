@@ -63,6 +63,6 @@ export function reportOf(checks: readonly Check[], isHardened: boolean): { text:
         ({ title, machines, reason }) => `${title}\n  on ${machines.join(", ")}\n  ${reason ?? "NOT EXPLAINED"}`,
     );
     const unexplained = failures.filter(({ reason }) => reason === undefined).length;
-    const summary = `${benchmark}: ${failures.length} failed, ${unexplained} of them for no known reason`;
+    const summary = `${benchmark}: ${failures.length} failed, ${unexplained} of them unexpectedly`;
     return { text: [counts.join("\n"), ...lines, summary].join("\n\n"), unexplained };
 }

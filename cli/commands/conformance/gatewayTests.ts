@@ -69,7 +69,7 @@ function report({ log, only, print }: GatewayRun, succeeded: boolean): number {
     }
     print(`${results.length - failed.length} passed, ${failed.length} failed`);
     if (!succeeded && failed.length === 0) {
-        print(`the suite failed outside of its tests; see ${log}`);
+        print(`the suite failed during setup or cleanup; see ${log}`);
     }
     return succeeded && failed.length === 0 ? 0 : 1;
 }

@@ -64,7 +64,7 @@ export async function rollingReboot(cluster: Rebootable, named: readonly string[
  * DNS pods may have no other node to run on.
  */
 async function waitAndUncordon(cluster: Rebootable, machine: DescribedMachine, mustBeRebooted: boolean): Promise<void> {
-    await cluster.waitFor(`${machine.name} to be back`, async () => {
+    await cluster.waitFor(`${machine.name} to finish rebooting`, async () => {
         const learnt = await cluster.ask(machine);
         if ("problem" in learnt) {
             return [learnt.problem];

@@ -38,7 +38,7 @@ register_node() {
   fi
   systemctl restart kubelet
   wait_for 120 "the kubelet to register its Node" as_kubelet get node "$NODE" ||
-    fail "the kubelet did not register its Node: $LAST_SEEN" "$(last_words kubelet)" "see journalctl -u kubelet"
+    fail "the kubelet did not register its Node: $LAST_SEEN" "$(journal_tail kubelet)" "see journalctl -u kubelet"
 }
 
 has_no_pods() {

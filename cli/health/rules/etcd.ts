@@ -42,7 +42,7 @@ function memberFindings(subject: string, { machines, etcdVersion }: Described, s
     const isStacked = machines.some(({ name, role }) => name === subject && role === "control-plane");
     const logs = isStacked
         ? `see /etc/kubernetes/manifests/etcd.yaml and /var/log/pods/kube-system_etcd-${subject}_*, on the machine`
-        : "journalctl -u etcd, on the machine";
+        : "run journalctl -u etcd on the machine";
     const findings: Finding[] = [];
     if (member.problem !== "") {
         findings.push({ ...finding, what: `etcd is not healthy: ${member.problem}`, repair: logs });

@@ -65,7 +65,7 @@ function services(machine: DescribedMachine, report: MachineReport): Finding[] {
                     what: `${service.name} ${running} is running, but ${installed} is installed`,
                     ...(service.name === "kubelet" && running === version
                         ? repairedBy(reinstall(machine, "kubelet"))
-                        : { repair: `systemctl restart ${service.name}, on the machine` }),
+                        : { repair: `run systemctl restart ${service.name} on the machine` }),
                 },
             ];
         }
@@ -76,7 +76,7 @@ function services(machine: DescribedMachine, report: MachineReport): Finding[] {
 
 function reboot(machine: DescribedMachine, { needsReboot }: MachineReport): Finding[] {
     const repair = isInFront(machine)
-        ? "systemctl reboot, on the machine; see docs/tasks/maintenance.md"
+        ? "run systemctl reboot on the machine; see docs/tasks/maintenance.md"
         : "npm run reboot";
     const what = "OS updates require a reboot";
     return needsReboot

@@ -43,7 +43,7 @@ function staleBridge(subject: string, seen: Observation): Finding[] {
         return [];
     }
     const what = `the bridge cni0 has the subnet ${actual} instead of ${assigned}, so this node's pods have no network`;
-    return [{ severity: "wrong", section: "nodes", subject, what, repair: "systemctl reboot, on the machine" }];
+    return [{ severity: "wrong", section: "nodes", subject, what, repair: "run systemctl reboot on the machine" }];
 }
 
 const kubeProxy = { name: "kube-proxy", namespace: "kube-system" };

@@ -143,7 +143,7 @@ function conditions(described: Described, nodes: readonly NodeObject[], seen: Ob
             ...finding,
             severity: "wrong",
             what: notReady(node),
-            repair: "journalctl -u kubelet, on the machine",
+            repair: "run journalctl -u kubelet on the machine",
         };
         const cordoned: Finding = {
             ...finding,

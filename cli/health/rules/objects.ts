@@ -36,7 +36,14 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
     const serial = Number(live.get(statePath)?.data?.["serial"] ?? 0);
     if (serial > inventory.serial) {
         const what = `this Pulumi state is outdated: its serial (revision number) is ${inventory.serial}, but the cluster was last updated from serial ${serial}`;
-        return [{ ...drift, what, repair: "use the latest copy (docs/tasks/protection.md)", preventsRepair: true }];
+        return [
+            {
+                ...drift,
+                what,
+                repair: "use the latest copy of the Pulumi state (docs/tasks/protection.md)",
+                preventsRepair: true,
+            },
+        ];
     }
     return [
         ...inventory.objects

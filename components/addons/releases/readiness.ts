@@ -42,7 +42,7 @@ export function pendingReason(live: KubernetesObject): string | undefined {
     if (live.kind === "GatewayClass") {
         return conditionOf(live, "Accepted") === "True"
             ? undefined
-            : `${titleOf(live)} is not accepted by a controller`;
+            : `${titleOf(live)} has not been accepted by its controller`;
     }
     const { spec = {}, status = {} } = live as Workload;
     if ((status.observedGeneration ?? 0) < (live.metadata.generation ?? 0)) {

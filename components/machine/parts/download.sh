@@ -43,8 +43,8 @@ checksum() {
 fetch() {
   curl --fail --silent --show-error --location --retry 3 --connect-timeout 10 --speed-limit 1000 --speed-time 20 \
     --output "$2" "$1" ||
-    fail "no download of $1" "the site or the mirror does not answer, or lacks the file" \
-      "check the mirror setting and this machine's way out, for example with curl -I"
+    fail "could not download $1" "the site or the mirror does not answer, or lacks the file" \
+      "check the mirror setting, and test egress with curl -I"
 }
 
 # get NAME: downloads the file that DOWNLOADS lists as NAME, verifies its checksum, and prints its local path. If the
@@ -53,7 +53,7 @@ get() {
   local path expected seen file
   path=$(download "$1")
   expected=$(checksum "$1")
-  [[ -n $expected ]] || fail "no checksum for $path" "neither the mirror's SHA256SUMS nor the program has one" \
+  [[ -n $expected ]] || fail "no checksum for $path" "the file is not listed in SHA256SUMS" \
     "add the file to SHA256SUMS of the mirror"
   if [[ $MIRROR == file://* ]]; then
     file=${MIRROR#file://}/$path
@@ -65,7 +65,7 @@ get() {
   seen=$(sha256 "$file")
   [[ $seen == "$expected" ]] ||
     fail "$path has checksum $seen, not $expected" \
-      "the file was changed on its way or at its source" "do not use it; find out where it differs"
+      "the file was changed in transit or at its source" "check the mirror and the proxy"
   echo "$file"
 }
 

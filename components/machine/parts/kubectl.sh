@@ -3,7 +3,7 @@
 # It goes through the load balancer, and its kubeconfig is never written to disk.
 : "${KUBECONFIG_TEXT:?}"
 
-readonly passing_trouble='Unable to connect|connection (refused|reset)|was refused|EOF|TLS handshake|client connection lost|dialing backend|upgrade connection|i/o timeout|request timed out|currently unable|etcdserver: (leader changed|no leader)|\(Timeout\)|InternalError|TooManyRequests|forbidden: User .* cannot '
+readonly transient_errors='Unable to connect|connection (refused|reset)|was refused|EOF|TLS handshake|client connection lost|dialing backend|upgrade connection|i/o timeout|request timed out|currently unable|etcdserver: (leader changed|no leader)|\(Timeout\)|InternalError|TooManyRequests|forbidden: User .* cannot '
 
 # Keeps kubectl's discovery cache out of root's home directory.
 export KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl
@@ -14,19 +14,19 @@ readonly timed_out=124
 # kubectl ARGUMENT...: runs kubectl without the HTTP proxy, and retries for a minute on errors from an API server that
 # is starting or stopping. $limit_seconds, if set, limits each attempt. Reads stdin only for `--filename -`.
 kubectl() {
-  local input="" words status limit=$((SECONDS + 60))
+  local input="" errors status limit=$((SECONDS + 60))
   if [[ " $* " == *" --filename - "* ]]; then
     input=$(cat)
   fi
   while true; do
     status=0
-    { words=$(NO_PROXY="*" no_proxy="*" timeout --foreground "${limit_seconds:-0}" kubectl --kubeconfig <(echo "$KUBECONFIG_TEXT") --request-timeout 30s "$@" <<<"$input" 2>&1 >&3) || status=$?; } 3>&1
-    if ((status == 0 || SECONDS >= limit)) || [[ $status != "$timed_out" && ! $words =~ $passing_trouble ]]; then
+    { errors=$(NO_PROXY="*" no_proxy="*" timeout --foreground "${limit_seconds:-0}" kubectl --kubeconfig <(echo "$KUBECONFIG_TEXT") --request-timeout 30s "$@" <<<"$input" 2>&1 >&3) || status=$?; } 3>&1
+    if ((status == 0 || SECONDS >= limit)) || [[ $status != "$timed_out" && ! $errors =~ $transient_errors ]]; then
       break
     fi
     sleep 1
   done
-  [[ -z $words ]] || echo "$words" >&2
+  [[ -z $errors ]] || echo "$errors" >&2
   return "$status"
 }
 
@@ -41,7 +41,7 @@ apply_objects() {
 wait_for_api() {
   wait_for 300 "the API server behind the load balancer" kubectl get --raw /readyz ||
     fail "the API server does not answer through the load balancer: $LAST_SEEN" \
-      "no control plane is ready, or the load balancer does not see them" "look at the load balancer's statistics page"
+      "no control plane is ready, or the load balancer cannot reach them" "look at the load balancer's statistics page"
 }
 
 # node_field JSONPATH: prints a field of the Node object of $NODE, or nothing if the Node does not exist.

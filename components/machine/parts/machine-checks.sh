@@ -20,11 +20,11 @@ check_clock() {
   command -v openssl >/dev/null || return 0
   start=$(date --date "$(openssl x509 -noout -startdate <<<"$1" | cut -d= -f2)" +%s)
   # Wait briefly, because the clock of the computer that created the CA may be a few seconds ahead.
-  wait_for 120 "the cluster's CA to be valid" clock_shows "$start" ||
-    problem clock "the clock shows $(date --utc +%FT%TZ), before the cluster's CA was made; set it (chrony or systemd-timesyncd)"
+  wait_for 120 "the cluster CA to be valid" clock_is_after "$start" ||
+    problem clock "the clock shows $(date --utc +%FT%TZ), before the cluster CA is valid; set the clock (chrony or systemd-timesyncd)"
 }
 
-clock_shows() { (($(date +%s) >= $1)); }
+clock_is_after() { (($(date +%s) >= $1)); }
 
 check_disk() {
   local space_mib
@@ -32,10 +32,10 @@ check_disk() {
   ((space_mib >= 2048)) || problem disk "$space_mib MiB free in /var/lib; 2048 MiB are needed"
 }
 
-# end_of_checks ROLE: fails if any check found a problem. ROLE is for the message, such as "a node".
-end_of_checks() {
+# report_problems ROLE: fails if any check found a problem. ROLE is for the message, such as "a node".
+report_problems() {
   ((${#problems[@]} > 0)) || return 0
   printf '%s\n' "${problems[@]}" >&2
-  fail "${#problems[@]} check(s) of the machine did not pass, see above" "the machine is not fit to be $1" \
-    "put right what each check names"
+  fail "${#problems[@]} preflight check(s) failed, see above" "the machine is not ready to be $1" \
+    "fix the reported errors"
 }

@@ -12,8 +12,8 @@ phase_name="start"
 log_file=""
 # This exit code tells parent shells that the failure has already been reported, so they do not report it again.
 readonly reported=97
-trap '(($? == reported)) && exit $reported; report "$BASH_COMMAND ended with an error" "see the lines above and the log below" "look at the machine, repair what is named, and run \`pulumi up\` again"' ERR
-trap 'report "the step ran into its time limit" "the machine is too slow, or what it waits for never came" "look at the log below, then run \`pulumi up\` again"' TERM
+trap '(($? == reported)) && exit $reported; report "$BASH_COMMAND failed" "see the lines above and the log below" "fix the reported error, then run \`pulumi up\` again"' ERR
+trap 'report "the script timed out" "the machine is too slow, or a command hangs" "see the log below, then run \`pulumi up\` again"' TERM
 
 # Prints a progress line and remembers it for the failure report. Tolerates a closed stdout, as after a lost SSH
 # connection.
@@ -36,7 +36,7 @@ report() {
     echo "  seen:    $1"
     echo "  cause:   $2"
     echo "  repair:  $3"
-    echo "  next up: goes on from this step; nothing that was done before is done again"
+    echo "  next up: resumes at this step, and skips completed steps"
     if [[ -s $log_file ]]; then
       echo "  last lines of $log_file:"
       tail -n 25 "$log_file" | cut -c1-300 | sed 's/^/    /'
@@ -64,8 +64,8 @@ wait_for() {
   done
 }
 
-# last_words UNIT: prints the last journal lines of a systemd unit.
-last_words() {
+# journal_tail UNIT: prints the last journal lines of a systemd unit.
+journal_tail() {
   journalctl --unit "$1" --no-pager --lines 3 --output cat | cut -c1-300 || true
 }
 
@@ -82,7 +82,7 @@ put_file() {
     return
   fi
   rm --force "$1.new"
-  fail "$1 could not be written" "the disk is full, or cannot be written to" "free space on it, then run \`pulumi up\` again"
+  fail "$1 could not be written" "the disk is full or read-only" "free disk space, then run \`pulumi up\` again"
 }
 
 # Takes a per-node lock, so that only one script runs for $NODE at a time. An interrupted `pulumi up` may have left a
@@ -90,8 +90,8 @@ put_file() {
 one_at_a_time() {
   exec 9>"/run/pulumi-kubeadm-$NODE.lock"
   flock --nonblock 9 && return
-  phase "waiting for another step of this machine to end"
-  flock --wait 600 9 || fail "another step still holds /run/pulumi-kubeadm-$NODE.lock" \
-    "a script of an earlier run hangs" "look at \`ps\` on the machine, end that script, and run \`pulumi up\` again"
+  phase "waiting for another script on this machine to finish"
+  flock --wait 600 9 || fail "another script still holds /run/pulumi-kubeadm-$NODE.lock" \
+    "a script from an interrupted update hangs" "kill that script on the machine, then run \`pulumi up\` again"
 }
 

@@ -26,12 +26,12 @@ place_containerd_settings() {
 # check_containerd_settings FOLDER: validates the TOML files in FOLDER, without importing any other drop-in files. Also
 # rejects unknown keys, which containerd would ignore.
 check_containerd_settings() {
-  local check=/run/pulumi-kubeadm-containerd.toml words
+  local check=/run/pulumi-kubeadm-containerd.toml output
   containerd_config "$1/*.toml" >"$check"
-  if ! words=$(containerd --config "$check" config dump 2>&1 >/dev/null) || [[ $words == *"unknown key"* ]]; then
-    words=$(grep --invert-match "Configuration migrated" <<<"$words") || true
-    fail "containerd does not take its settings: $words" "the key containerd has one that it does not know, or a value of another kind" \
-      "set it right, then run \`pulumi up\` again; containerd goes on with those before"
+  if ! output=$(containerd --config "$check" config dump 2>&1 >/dev/null) || [[ $output == *"unknown key"* ]]; then
+    output=$(grep --invert-match "Configuration migrated" <<<"$output") || true
+    fail "containerd rejects the new settings: $output" "the config key containerd has an unknown or invalid setting" \
+      "correct the setting, then run \`pulumi up\` again; containerd keeps the previous settings"
   fi
 }
 
@@ -40,12 +40,12 @@ all_settings() {
 }
 
 explain_containerd() {
-  local words
-  words=$(last_words containerd)
-  [[ -e $containerd_settings.before ]] || fail "containerd does not start: $words" "see journalctl -u containerd" "put right what it says"
+  local output
+  output=$(journal_tail containerd)
+  [[ -e $containerd_settings.before ]] || fail "containerd does not start: $output" "see journalctl -u containerd" "fix the reported error"
   rm --recursive "$containerd_settings"
   mv "$containerd_settings.before" "$containerd_settings"
   systemctl restart containerd || true
-  fail "containerd does not start: $words" "a setting that it does not take, most likely; its settings before were put back" \
-    "set right what it complains of, then run \`pulumi up\` again"
+  fail "containerd does not start: $output" "probably an invalid setting; the previous settings were restored" \
+    "fix the reported error, then run \`pulumi up\` again"
 }

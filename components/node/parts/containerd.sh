@@ -27,7 +27,7 @@ install_containerd() {
     systemctl restart containerd || explain_containerd
   fi
   wait_for 60 "containerd's socket" test -S /run/containerd/containerd.sock ||
-    fail "containerd does not run" "see journalctl -u containerd" "put right what it says"
+    fail "containerd is not running" "see journalctl -u containerd" "fix the reported error"
   rm --recursive --force "$containerd_settings.before"
   write_file "$containerd_record" 0644 "$(for_each_part download)" || true
 }
@@ -57,7 +57,7 @@ place_registry_mirrors() {
   for index in "${!REGISTRIES[@]}"; do
     file=$(mirror_file "${REGISTRIES[index]}")
     [[ ! -e $file ]] || is_our_mirror "$file" ||
-      fail "there is $file already" "somebody else has put it there" "take ${REGISTRIES[index]} out of registryMirrors, or that file off the machine"
+      fail "$file already exists" "pulumi-kubeadm did not write the file" "remove ${REGISTRIES[index]} from registryMirrors, or delete the file"
     write_file "$file" 0644 "$mirror_mark"$'\n\n'"${REGISTRY_HOSTS[index]}" || true
   done
 }

@@ -11,8 +11,8 @@ import_images() {
     ! grep --quiet --line-regexp --fixed-strings "$image" <<<"$present" || continue
     phase "importing $image"
     archive=${MIRROR#file://}/images/$image.tar
-    [[ -e $archive ]] || fail "the mirror has no image $image" "it was not filled for this Kubernetes version" "fill the mirror"
+    [[ -e $archive ]] || fail "the mirror has no image $image" "the mirror is for another Kubernetes version" "add the image to the mirror"
     containerd_client images import "$archive" >/dev/null ||
-      fail "$image could not be imported" "see ctr's words above; the disk is full, most likely" "put right what it says"
+      fail "$image could not be imported" "probably the disk is full; see the error above" "fix the reported error"
   done
 }

@@ -32,13 +32,13 @@ has_leftovers() {
 # kubeadm refuses to run again while those files exist. The reset also deletes the PKI.
 clear_leftovers() {
   local file
-  wait_for 600 "an earlier kubeadm to end" kubeadm_is_gone ||
-    fail "an earlier kubeadm still runs on this machine" "it hangs" "end it, then run \`pulumi up\` again"
+  wait_for 600 "another kubeadm process to finish" kubeadm_is_gone ||
+    fail "another kubeadm process is still running" "the process hangs" "kill that process, then run \`pulumi up\` again"
   has_leftovers || return 0
-  phase "clearing what an interrupted run left"
+  phase "cleaning up after an interrupted kubeadm run"
   "${1:-true}"
   kubeadm reset --force --cleanup-tmp-dir >>"$log_file" 2>&1 ||
-    fail "kubeadm reset failed" "see the log below" "clear the machine by hand, or replace it"
+    fail "kubeadm reset failed" "see the log below" "reset the machine by hand, or replace it"
   rm --recursive --force "$state_folder"
   # Delete the cluster's CNI files, but keep those that predate the cluster, such as podman's networks.
   for file in /etc/cni/net.d/*; do
@@ -51,7 +51,7 @@ clear_leftovers() {
   rm --recursive --force /var/lib/etcd 2>/dev/null || true
   # containerd can crash while kubeadm reset removes containers. systemd restarts it after 2 s.
   wait_for 60 "containerd to answer" ctr version ||
-    fail "containerd does not answer after the reset" "see journalctl -u containerd" "put right what it says"
+    fail "containerd does not answer after the reset" "see journalctl -u containerd" "fix the reported error"
 }
 
 kubeadm_is_gone() {
@@ -108,10 +108,10 @@ explain_kubeadm() {
   journalctl --unit kubelet --no-pager --lines 15 --output cat >>"$log_file" 2>/dev/null || true
   while IFS='#' read -r pattern cause repair; do
     if grep --invert-match --fixed-strings '[WARNING' "$log_file" | grep --extended-regexp "$pattern" >/dev/null; then
-      fail "${seen:-kubeadm ended with an error}" "$cause" "$repair"
+      fail "${seen:-kubeadm failed}" "$cause" "$repair"
     fi
   done < <(known_causes)
-  fail "${seen:-kubeadm ended with an error}" "not one of the known ones" "read the log below"
+  fail "${seen:-kubeadm failed}" "unknown" "see the log below"
 }
 
 # Prints a table of kubeadm errors. Each line has an error pattern, its cause and its fix, separated by "#". The first
@@ -119,19 +119,19 @@ explain_kubeadm() {
 # kubelet failure.
 known_causes() {
   cat <<'CAUSES'
-ERROR ImagePull|failed to pull image#an image could not be pulled#check the registry and this machine's way to it
-are pinned|unknown authority#the endpoint shows a certificate of another CA#look at what answers there; the load balancer may lead to another cluster
-JWS signature|token.*(invalid|expired)#the bootstrap token is no longer valid#run `pulumi up` again, which admits this node for another hour
-not yet valid|certificate has expired#this machine's clock is wrong#set the clock
-ERROR Port-[0-9]+#a port of Kubernetes is taken#stop the process that has it
+ERROR ImagePull|failed to pull image#an image could not be pulled#check that the registry is reachable
+are pinned|unknown authority#the endpoint has a certificate from another CA#check whether the load balancer routes to another cluster
+JWS signature|token.*(invalid|expired)#the bootstrap token is no longer valid#run `pulumi up` again, which renews the token
+not yet valid|certificate has expired#the clock is wrong#set the clock
+ERROR Port-[0-9]+#a Kubernetes port is in use#stop the process that listens on it
 no space left#the disk is full#free space in /var
-ERROR SystemVerification|host using cgroup v1#the cgroups of the machine do not fit#boot with cgroup v2, or set allowCgroupV1
+ERROR SystemVerification|host using cgroup v1#the cgroup setup is not supported#boot with cgroup v2, or set allowCgroupV1
 ERROR CRI#containerd does not answer#see journalctl -u containerd
-ERROR Swap|running with swap on#swap is on#turn it off
+ERROR Swap|running with swap on#swap is on#disable swap
 version skew|not compatible#kubeadm and the cluster differ in version#use the cluster's kubernetesVersion
-can only promote a learner|too many learner|unhealthy cluster#etcd refused the member#look at etcd's members; one may be left of an earlier machine
-kubelet is not healthy#the kubelet does not run#read its last words below, all of them in journalctl -u kubelet
-connection refused#the endpoint refused the connection#look at the load balancer and at the API servers behind it
-deadline exceeded|i/o timeout|timed out#an answer did not come in time#look at the endpoint, and at the kubelet's log below
+can only promote a learner|too many learner|unhealthy cluster#etcd refused the member#check etcd for stale members
+kubelet is not healthy#the kubelet is not running#see the log below, or journalctl -u kubelet
+connection refused#the endpoint refused the connection#check the load balancer and the API servers
+deadline exceeded|i/o timeout|timed out#a request timed out#check the endpoint and the kubelet log below
 CAUSES
 }

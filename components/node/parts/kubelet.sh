@@ -85,7 +85,7 @@ kubelet_answers() { curl --noproxy '*' --silent --fail --max-time 2 http://127.0
 
 roll_back_kubelet() {
   local output
-  output=$(last_words kubelet)
+  output=$(journal_tail kubelet)
   cp "$kubelet_mark" "$kubelet_config"
   [[ ! -e $kubelet_flags_before ]] || put_file "$kubelet_flags" 0644 "$(<"$kubelet_flags_before")"
   restart_previous_kubelet

@@ -30,5 +30,5 @@ warn_of_loopback_resolver() {
   own=$(awk '$1 == "nameserver" && $2 ~ /^(127\.|::1$)/ {print $2; exit}' "$file" 2>/dev/null) || true
   [[ -n $own ]] || return 0
   [[ -n $RESOLV_CONF ]] || ! systemctl is-active --quiet systemd-resolved || return 0
-  echo "$NODE: $file names the resolver $own, a loopback address: CoreDNS would query itself and crash-loop on this node; set the kubelet's resolvConf to a file with other resolvers"
+  echo "$NODE: $file lists the nameserver $own, a loopback address: CoreDNS would query itself and crash-loop on this node; set the kubelet's resolvConf to a file with other resolvers"
 }

@@ -15,11 +15,11 @@ preflight() {
     ! declare -F check_other_pod_networks >/dev/null || check_other_pod_networks
   fi
   check_endpoint
-  end_of_checks "a node"
+  report_problems "a node"
 }
 
 check_system() {
-  [[ -d /run/systemd/system ]] || problem systemd "systemd does not run this machine; kubelet and containerd need it"
+  [[ -d /run/systemd/system ]] || problem systemd "systemd is not running; kubelet and containerd need it"
   case $(uname -m) in
     x86_64 | aarch64) ;;
     *) problem architecture "$(uname -m) is not supported; use x86_64 or aarch64" ;;
@@ -53,7 +53,8 @@ check_resources() {
 check_ports() {
   local port ports=(10250) taken
   if [[ -e /etc/kubernetes/manifests && -n $(ls /etc/kubernetes/manifests) ]]; then
-    return # left by an interrupted init or join, which clears it itself
+    # An interrupted init or join left static pods that hold the ports. The next attempt removes them.
+    return
   fi
   if [[ $ROLE == control-plane ]]; then
     ports+=(6443 10257 10259 2379 2380)
@@ -61,7 +62,7 @@ check_ports() {
   command -v ss >/dev/null || return 0
   for port in "${ports[@]}"; do
     taken=$(ss --no-header --listening --tcp --processes "sport = :$port" | head -n 1)
-    [[ -z $taken ]] || problem "port-$port" "taken by ${taken##* }; stop that process"
+    [[ -z $taken ]] || problem "port-$port" "in use by ${taken##* }; stop that process"
   done
 }
 
@@ -80,10 +81,10 @@ check_endpoint() {
   done
   case $seen in
     *"Name or service not known"* | *"name resolution"*)
-      problem endpoint "the name $host of controlPlaneEndpoint does not resolve here; look at DNS" ;;
+      problem endpoint "the name $host of controlPlaneEndpoint does not resolve here; check DNS" ;;
     *"No route"* | *"unreachable"*)
-      problem endpoint "no route from $ADDRESS to $ENDPOINT; look at the machine's routes and the load balancer's address" ;;
+      problem endpoint "no route from $ADDRESS to $ENDPOINT; check the routes and the load balancer address" ;;
     *)
-      problem endpoint "$ENDPOINT did not answer within 5 s; look at firewalls and security groups between $ADDRESS and the load balancer" ;;
+      problem endpoint "$ENDPOINT did not answer within 5 s; check firewalls and security groups between $ADDRESS and the load balancer" ;;
   esac
 }

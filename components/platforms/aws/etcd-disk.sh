@@ -6,11 +6,11 @@ data=/var/lib/etcd
 main() {
   local disk id
   ! mountpoint --quiet "$data" || return 0
-  phase "looking for the disk of etcd"
+  phase "looking for the etcd data disk"
   wait_for 300 "an empty disk" empty_disk ||
-    fail "there is no disk that is empty: $LAST_SEEN" "the volume was not attached" "look at the volumes of the instance"
+    fail "no empty disk was found: $LAST_SEEN" "the volume was not attached" "check the EBS volumes of the instance"
   disk=$LAST_SEEN
-  phase "giving $data the disk $disk"
+  phase "formatting $disk and mounting it at $data"
   mkfs.ext4 -q "$disk"
   id=$(blkid --match-tag UUID --output value "$disk")
   install --directory --mode 0700 "$data"

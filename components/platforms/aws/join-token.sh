@@ -17,7 +17,7 @@ main() {
   mint_token "${token%.*}" "${token#*.}" "machines that join by themselves" "$label: self-join"
   put_parameter "$token" >/dev/null || {
     revoke "bootstrap-token-${token%.*}"
-    fail "the token could not be put into the parameter $PARAMETER" "see the response above; the control plane's IAM role lacks permission, or SSM is unreachable" \
+    fail "the token could not be written to the SSM parameter $PARAMETER" "see the response above; the control plane's IAM role lacks permission, or SSM is unreachable" \
       "check that the role allows ssm:PutParameter, and the route to the SSM endpoint"
   }
   revoke_earlier

@@ -17,7 +17,7 @@ main() {
     release
     return
   fi
-  phase "claiming the machine"
+  phase "marking the machine as owned by this cluster"
   read_claim
   if is_orphaned_claim; then
     phase "removing the ownership file left by an interrupted update of ${claimed_by% *}"
@@ -90,7 +90,7 @@ is_orphaned_claim() {
 release() {
   read_claim
   if ! is_ours; then
-    echo "$NODE: the machine is not claimed by this cluster as $NODE, so it was not reset"
+    echo "$NODE: the machine is not marked as this cluster's $NODE, so it was not reset"
     return
   fi
   clear_machine

@@ -50,9 +50,9 @@ describe("reportFrom", () => {
             ended: {
                 code: 97,
                 stdout: "",
-                stderr: "\nFAILED  worker-1, while: start\n  seen:    cut ended with an error\n  cause:   …\n",
+                stderr: "\nFAILED  worker-1, while: start\n  seen:    cut failed\n  cause:   …\n",
             },
-            problem: "cut ended with an error",
+            problem: "cut failed",
         },
         {
             title: "an ssh failure without output, using its exit code",

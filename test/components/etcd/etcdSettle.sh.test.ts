@@ -167,7 +167,7 @@ describe("etcd-prepare.sh", () => {
     it("waits for a clock that is behind the CA's notBefore, then reports it", () => {
         node.stub("openssl", { x509: "echo 'notBefore=Jan  1 00:00:00 2999 GMT'" });
 
-        assert.match(prepared().stderr, /waited 120 s for the cluster's CA to be valid.*\n\[clock\] the clock shows/);
+        assert.match(prepared().stderr, /waited 120 s for the cluster CA to be valid.*\n\[clock\] the clock shows/);
     });
 
     function prepared(): Run {

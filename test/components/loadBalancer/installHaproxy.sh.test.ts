@@ -75,7 +75,7 @@ describe("install-haproxy.sh", () => {
 
         assert.match(
             run.stderr,
-            /seen: {4}HAProxy refuses its configuration, and keeps the one before: config : unknown keyword\n/,
+            /seen: {4}HAProxy rejects the new configuration, and keeps the previous one: config : unknown keyword\n/,
         );
         assert.equal(node.read("/etc/haproxy/haproxy.cfg"), "the one before\n");
         assert.deepEqual(node.calls("systemctl"), []);
@@ -84,7 +84,7 @@ describe("install-haproxy.sh", () => {
     it("reports that both HAProxy and apt-get are missing", () => {
         const run = install();
 
-        assert.match(run.stderr, /seen: {4}there is no HAProxy, and no apt-get to install it with\n/);
+        assert.match(run.stderr, /seen: {4}HAProxy is not installed, and apt-get is not available\n/);
         assert.equal(node.exists(haproxyCaFile), false);
     });
 

@@ -149,7 +149,7 @@ describe("the scripts for the operator's computer, on macOS", () => {
 
             assert.deepEqual([result.status, logged("attempts").length], [status, attempts]);
             assert.ok(result.stderr.includes(message), result.stderr);
-            assert.doesNotMatch(result.stderr, /ended with an error/);
+            assert.doesNotMatch(result.stderr, /see the lines above/);
         });
     });
 

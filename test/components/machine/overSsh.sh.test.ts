@@ -14,11 +14,11 @@ describe("over-ssh.sh", () => {
     });
 
     it("runs the claim script on the machine, with no secret in the command line", () => {
-        node.stub("ssh", 'cat >"$LOG/inputs"; echo "worker-1: claiming the machine"');
+        node.stub("ssh", 'cat >"$LOG/inputs"; echo "worker-1: marking the machine as owned by this cluster"');
 
         const run = on("create");
 
-        assert.deepEqual([run.status, run.stderr], [0, "worker-1: claiming the machine\n"]);
+        assert.deepEqual([run.status, run.stderr], [0, "worker-1: marking the machine as owned by this cluster\n"]);
         assert.equal(node.inputs(), "the claim\n");
         const [call = ""] = node.calls("ssh -F none");
         assert.match(
@@ -29,11 +29,14 @@ describe("over-ssh.sh", () => {
     });
 
     it("fails with the machine's own report", () => {
-        node.stub("ssh", "echo 'FAILED  worker-1, while: claiming the machine'; exit 97");
+        node.stub("ssh", "echo 'FAILED  worker-1, while: marking the machine as owned by this cluster'; exit 97");
 
         const run = on("create");
 
-        assert.deepEqual([run.status, run.stderr], [97, "FAILED  worker-1, while: claiming the machine\n"]);
+        assert.deepEqual(
+            [run.status, run.stderr],
+            [97, "FAILED  worker-1, while: marking the machine as owned by this cluster\n"],
+        );
     });
 
     it("reports a host key mismatch without retrying", () => {

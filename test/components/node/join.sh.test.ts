@@ -98,7 +98,7 @@ describe("join.sh", () => {
 
         const run = node.run(join, values);
 
-        assert.equal(run.stdout, "control-plane-2: is a member\n");
+        assert.equal(run.stdout, "control-plane-2: already joined the cluster\n");
         assert.equal(node.calls("kubeadm").length, before);
     });
 
@@ -123,10 +123,7 @@ describe("join.sh", () => {
 
         const run = node.run(join, values);
 
-        assert.match(
-            run.stderr,
-            /seen: {4}the cluster does not say whether this machine is a node: connection refused\n/,
-        );
+        assert.match(run.stderr, /seen: {4}could not check whether the Node exists: connection refused\n/);
         assert.equal(node.calls("kubeadm").length, 1);
     });
 
@@ -146,7 +143,7 @@ describe("join.sh", () => {
 
         const run = node.run(join, values);
 
-        assert.match(run.stdout, /^control-plane-2: clearing what an interrupted run left$/m);
+        assert.match(run.stdout, /^control-plane-2: cleaning up after an interrupted kubeadm run$/m);
         assert.deepEqual(node.calls("kubeadm"), [
             "kubeadm reset --force --cleanup-tmp-dir",
             "kubeadm join --ignore-preflight-errors= --config FILE",
@@ -158,10 +155,10 @@ describe("join.sh", () => {
     it("resets a worker whose failed join left only the CA and the kubelet's configuration", () => {
         node.stub("kubeadm", { join: joinOfAWorker(), reset: `rm '${node.path(kubeletConfig)}' '${node.path(ca)}'` });
 
-        assert.match(node.run(join, worker).stderr, /cause: {3}the kubelet does not run\n/);
+        assert.match(node.run(join, worker).stderr, /cause: {3}the kubelet is not running\n/);
         const again = node.run(join, worker);
 
-        assert.match(again.stderr, /cause: {3}the kubelet does not run\n/);
+        assert.match(again.stderr, /cause: {3}the kubelet is not running\n/);
         assert.deepEqual(
             node.calls("kubeadm").map((line) => line.split(" ")[1]),
             ["join", "reset", "join"],
@@ -210,7 +207,7 @@ describe("join.sh", () => {
     });
 
     const unable = [
-        { part: "get pods", seen: "the etcd member of an interrupted join could not be taken out" },
+        { part: "get pods", seen: "the etcd member of an interrupted join could not be removed" },
         { part: "delete node", seen: "the Node of an interrupted join could not be deleted: refused" },
     ];
 
@@ -273,7 +270,7 @@ describe("join.sh", () => {
         const run = node.run(join, worker);
 
         assert.equal(run.status, 0, run.stderr);
-        assert.match(run.stderr, /waited 120 s for its Node to be NotReady; last seen: refused\n/);
+        assert.match(run.stderr, /waited 120 s for the Node to be NotReady; last seen: refused\n/);
     });
 
     it("reports a failed reset, and does not join", () => {
@@ -303,8 +300,8 @@ describe("join.sh", () => {
         const run = node.run(join, values);
 
         assert.equal(run.status, 97);
-        assert.match(run.stderr, /waited 600 s for an earlier kubeadm to end; last seen: 4711/);
-        assert.match(run.stderr, /seen: {4}an earlier kubeadm still runs on this machine/);
+        assert.match(run.stderr, /waited 600 s for another kubeadm process to finish; last seen: 4711/);
+        assert.match(run.stderr, /seen: {4}another kubeadm process is still running/);
         assert.deepEqual(node.calls("kubeadm"), []);
     });
 

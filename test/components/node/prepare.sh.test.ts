@@ -71,10 +71,10 @@ describe("prepare.sh", () => {
             assert.equal(run.stderr, "");
             assert.deepEqual(run.stdout.trim().split("\n"), [
                 "control-plane-1: checking the machine",
-                "control-plane-1: preparing the kernel",
+                "control-plane-1: configuring the kernel",
                 "control-plane-1: installing containerd",
                 "control-plane-1: installing Kubernetes 1.37.1",
-                "control-plane-1: installing etcd's tools",
+                "control-plane-1: installing etcdctl and etcdutl",
             ]);
             assert.deepEqual(prepared.calls("systemctl"), [
                 maskSwap,
@@ -217,8 +217,8 @@ describe("prepare.sh", () => {
             assert.equal(run.stderr, "");
             assert.deepEqual(run.stdout.trim().split("\n"), [
                 "control-plane-1: checking the machine",
-                "control-plane-1: preparing the kernel",
-                "control-plane-1: fetching what it will run",
+                "control-plane-1: configuring the kernel",
+                "control-plane-1: downloading binaries and images",
             ]);
             assert.deepEqual(
                 Object.keys(node.files())
@@ -364,7 +364,7 @@ describe("prepare.sh", () => {
     it("reports that containerd is not running", () => {
         const run = node.run(prepare, values);
 
-        assert.match(run.stderr, /seen: {4}containerd does not run\n/);
+        assert.match(run.stderr, /seen: {4}containerd is not running\n/);
     });
 
     describe("when it checks the requirements", () => {
@@ -385,7 +385,7 @@ describe("prepare.sh", () => {
 
             assert.equal(run.status, 97);
             assert.deepEqual(problems(run.stderr), [
-                "[systemd] systemd does not run this machine; kubelet and containerd need it",
+                "[systemd] systemd is not running; kubelet and containerd need it",
                 "[architecture] riscv64 is not supported; use x86_64 or aarch64",
                 "[machine-id] /etc/machine-id is empty; run systemd-machine-id-setup",
                 "[openssl] the command openssl is missing; install its package",
@@ -393,11 +393,11 @@ describe("prepare.sh", () => {
                 "[cpu] 1 CPU; a control plane needs 2",
                 "[memory] 1024 MiB; a control-plane needs 1700 MiB",
                 "[disk] 100 MiB free in /var/lib; 2048 MiB are needed",
-                '[port-10250] taken by users:(("k3s",pid=7,fd=3)); stop that process',
+                '[port-10250] in use by users:(("k3s",pid=7,fd=3)); stop that process',
                 "[pod-network] pods would use the CNI configuration /etc/cni/net.d/87-podman-bridge.conflist; remove that file, or the package that installed it",
-                "[endpoint] no route from 10.0.0.11 to 127.0.0.1:1; look at the machine's routes and the load balancer's address",
+                "[endpoint] no route from 10.0.0.11 to 127.0.0.1:1; check the routes and the load balancer address",
             ]);
-            assert.match(run.stderr, /seen: {4}11 check\(s\) of the machine did not pass, see above\n/);
+            assert.match(run.stderr, /seen: {4}11 preflight check\(s\) failed, see above\n/);
             assert.deepEqual(
                 node.calls().filter((line) => /^(modprobe|sysctl|swapoff|systemctl)/.test(line)),
                 [],
@@ -432,7 +432,7 @@ describe("prepare.sh", () => {
 
             assert.match(
                 problems(node.run(checks, values).stderr)[0] ?? "",
-                /^\[clock\] the clock shows \S+, before the cluster's CA was made/,
+                /^\[clock\] the clock shows \S+, before the cluster CA is valid/,
             );
         });
 
@@ -501,7 +501,7 @@ describe("prepare.sh", () => {
         });
 
         it("warns of a loopback resolver, which pods cannot reach", () => {
-            const warning = /names the resolver 127\.0\.0\.1, a loopback/;
+            const warning = /lists the nameserver 127\.0\.0\.1, a loopback/;
             node.write("/etc/resolv.conf", "search example.com\nnameserver 127.0.0.1\n");
             node.write("/etc/resolvers", "nameserver 192.0.2.1\n");
             node.stub("systemctl", { "is-active --quiet systemd-resolved": "exit 3" });
@@ -516,12 +516,12 @@ describe("prepare.sh", () => {
             {
                 title: "does not answer",
                 says: "exit 124",
-                seen: /^\[endpoint\] 127\.0\.0\.1:1 did not answer within 5 s; look at firewalls/,
+                seen: /^\[endpoint\] 127\.0\.0\.1:1 did not answer within 5 s; check firewalls/,
             },
             {
                 title: "does not resolve",
                 says: "echo 'lb: Name or service not known'; exit 1",
-                seen: /does not resolve here; look at DNS$/,
+                seen: /does not resolve here; check DNS$/,
             },
         ];
 
@@ -550,7 +550,7 @@ describe("prepare.sh", () => {
             node.stub("cloud-init");
             node.stub("timeout", { "cloud-init": "exit 2", "dev/tcp": "echo 'Connection refused'; exit 1" });
 
-            assert.doesNotMatch(node.run(checks, values).stderr, /cloud-init ended/);
+            assert.doesNotMatch(node.run(checks, values).stderr, /cloud-init exited/);
             assert.deepEqual(node.calls("timeout 600 "), ["timeout 600 cloud-init status --wait --long"]);
         });
 
@@ -560,7 +560,7 @@ describe("prepare.sh", () => {
 
             assert.match(
                 node.run(checks, values).stderr,
-                /seen: {4}cloud-init ended with 1: status: error detail: no package\n/,
+                /seen: {4}cloud-init exited with 1: status: error detail: no package\n/,
             );
         });
 
@@ -573,7 +573,10 @@ describe("prepare.sh", () => {
             const run = node.run(prepare, values);
 
             assert.equal(run.status, 0, run.stderr);
-            assert.match(run.stdout, /^control-plane-1: goes on, though cloud-init ended with 1: status: error$/m);
+            assert.match(
+                run.stdout,
+                /^control-plane-1: continuing, although cloud-init exited with 1: status: error$/m,
+            );
         });
 
         it("skips the resource and port checks on a running node", () => {

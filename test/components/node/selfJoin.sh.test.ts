@@ -31,14 +31,14 @@ describe("self-join.sh", () => {
 
         assert.equal(run.stderr, "");
         assert.deepEqual(run.stdout.trimEnd().split("\n"), [
-            "gpu: asking what instance it is",
-            "gpu: is i-0abc123 at 10.0.7.9",
+            "gpu: reading the instance metadata",
+            "gpu: this instance is i-0abc123 at 10.0.7.9",
             "prepare i-0abc123 create",
-            "i-0abc123: reading the pool's token",
+            "i-0abc123: reading the join token",
             "i-0abc123 10.0.7.9 create",
             `token: ${token} id: aws:///eu-central-1b/i-0abc123 in eu-central-1 m7g.large spot`,
-            "i-0abc123: telling the group dev-gpu that it has joined",
-            "i-0abc123: has joined",
+            "i-0abc123: completing the lifecycle hook of the Auto Scaling group dev-gpu",
+            "i-0abc123: joined the cluster",
         ]);
     });
 
@@ -98,8 +98,8 @@ describe("self-join.sh", () => {
         const run = join();
 
         assert.equal(run.status, 97);
-        assert.match(run.stderr, /seen: {4}there is no token: the parameter holds no token yet\n/);
-        assert.match(run.stderr, /repair: {2}look at journalctl -u pulumi-kubeadm-join-token on the control planes/);
+        assert.match(run.stderr, /seen: {4}could not read the join token: the SSM parameter has no join token yet\n/);
+        assert.match(run.stderr, /repair: {2}see journalctl -u pulumi-kubeadm-join-token on the control planes/);
         assert.doesNotMatch(run.stdout, /create\ntoken/);
     });
 
@@ -123,7 +123,7 @@ describe("self-join.sh", () => {
 
         const run = join();
 
-        assert.match(run.stderr, /seen: {4}there is no token: \{"__type":"AccessDeniedException"\}\n/);
+        assert.match(run.stderr, /seen: {4}could not read the join token: \{"__type":"AccessDeniedException"\}\n/);
     });
 
     it("rejects malformed instance metadata", () => {
@@ -132,7 +132,7 @@ describe("self-join.sh", () => {
         const run = join();
 
         assert.equal(run.status, 97);
-        assert.match(run.stderr, /seen: {4}the instance does not say what it is/);
+        assert.match(run.stderr, /seen: {4}could not read the instance metadata/);
         assert.equal(node.exists("/etc/owned"), false);
     });
 
@@ -157,7 +157,7 @@ describe("self-join.sh", () => {
         const run = join();
 
         assert.equal(run.status, 0, run.stderr);
-        assert.match(run.stdout, /^i-0abc123: has joined$/m);
+        assert.match(run.stdout, /^i-0abc123: joined the cluster$/m);
     });
 
     it("fails and stays enabled if the lifecycle action cannot be completed", () => {
@@ -166,7 +166,7 @@ describe("self-join.sh", () => {
         const run = join();
 
         assert.equal(run.status, 97);
-        assert.match(run.stderr, /seen: {4}the group was not told that this instance has joined: AccessDenied\n/);
+        assert.match(run.stderr, /seen: {4}could not complete the lifecycle hook: AccessDenied\n/);
         assert.deepEqual(node.calls("systemctl"), []);
     });
 
@@ -174,7 +174,7 @@ describe("self-join.sh", () => {
         const run = join({ PREPARE: "exit 97" });
 
         assert.equal(run.status, 97);
-        assert.doesNotMatch(run.stdout, /reading/);
+        assert.doesNotMatch(run.stdout, /reading the join token/);
     });
 
     function join(given: Partial<typeof values> = {}): Run {

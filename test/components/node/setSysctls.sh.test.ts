@@ -84,7 +84,7 @@ describe("set-sysctls.sh", () => {
         assert.match(run.stderr, /seen: {4}the kernel has no parameter vm\.of_another_kernel\n/);
         assert.match(
             run.stderr,
-            /repair: {2}correct it in sysctls, or name the module in a file in \/\S*modules-load\.d/,
+            /repair: {2}correct the name in sysctls, or load the module and add it to \/\S*modules-load\.d/,
         );
         assert.equal(node.read(maps), "65530\n");
         assert.equal(node.exists(settings), false);
@@ -98,7 +98,7 @@ describe("set-sysctls.sh", () => {
         const run = set("vm.max_map_count=524288", "vm.swappiness=999");
 
         assert.equal(run.status, 97);
-        assert.match(run.stderr, /seen: {4}the kernel does not take vm\.swappiness = 999: \w.*\n/);
+        assert.match(run.stderr, /seen: {4}the kernel rejects vm\.swappiness = 999: \w.*\n/);
         assert.deepEqual(node.files(), files);
     });
 
@@ -109,7 +109,7 @@ describe("set-sysctls.sh", () => {
         const run = remove();
 
         assert.equal(run.status, 0);
-        assert.match(run.stdout, /^worker-1: vm\.max_map_count stays as it is until the machine restarts$/m);
+        assert.match(run.stdout, /^worker-1: vm\.max_map_count keeps its value until the machine restarts$/m);
         assert.equal(node.exists(settings), false);
     });
 

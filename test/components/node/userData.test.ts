@@ -165,7 +165,7 @@ describe("userDataOf", () => {
 
         assert.equal(run.stderr, "");
         assert.match(run.stdout, /^i-0abc123: installing Kubernetes 1\.\d+\.\d+$/m);
-        assert.match(run.stdout, /^i-0abc123: has joined$/m);
+        assert.match(run.stdout, /^i-0abc123: joined the cluster$/m);
         assert.equal(node.read(instances), "16384\n");
         assert.deepEqual(node.calls("kubeadm join"), ["kubeadm join --ignore-preflight-errors= --config FILE"]);
         assert.match(

@@ -51,7 +51,7 @@ describe("an update that meets a wrong host key and a wrong CA", () => {
 
     it("fails the join through a load balancer with the wrong CA, and reports the cause", () => {
         assert.match(output, /FAILED {2}worker-3, while: kubeadm join/);
-        assert.match(output, /cause: +the endpoint shows a certificate of another CA/);
+        assert.match(output, /cause: +the endpoint has a certificate from another CA/);
     });
 
     it("touches no other machine", () => {

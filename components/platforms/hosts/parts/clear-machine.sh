@@ -10,7 +10,7 @@ readonly haproxy_ca=/etc/haproxy/kubernetes-ca.crt
 readonly kubelet_settings=/etc/systemd/system/kubelet.service.d/pulumi-kubeadm.conf
 
 clear_machine() {
-  phase "removing the snapshot and join services"
+  phase "removing the systemd units for etcd snapshots and join tokens"
   remove_units pulumi-kubeadm-{etcd-snapshot,join-token}.timer pulumi-kubeadm-{etcd-snapshot,join-token,self-join}.service
   if shares_address; then release_address; fi
   if has_record containerd; then reset_node; fi

@@ -130,6 +130,6 @@ describe("a rolling reboot", () => {
         const cluster = new FakeCluster();
         cluster.events = { "reboot worker-1": () => cluster.needy.add("worker-1") };
 
-        await assert.rejects(rollingReboot(cluster, ["worker-1"]), /waited for worker-1 to be back/);
+        await assert.rejects(rollingReboot(cluster, ["worker-1"]), /waited for worker-1 to finish rebooting/);
     });
 });

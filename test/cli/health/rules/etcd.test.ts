@@ -143,7 +143,7 @@ describe("the health rule for etcd", () => {
                 what,
                 repair,
             ]),
-            [["etcd-1", "etcd is not healthy: refused", "journalctl -u etcd, on the machine"]],
+            [["etcd-1", "etcd is not healthy: refused", "run journalctl -u etcd on the machine"]],
         );
     });
 });

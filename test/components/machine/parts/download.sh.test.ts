@@ -131,7 +131,7 @@ describe("a download", () => {
         const run = node.run(installKubectl, values({ sha256: pinned }));
 
         assert.equal(run.status, 97);
-        assert.match(run.stderr, new RegExp(`seen: {4}no download of https://${path}\n`));
+        assert.match(run.stderr, new RegExp(`seen: {4}could not download https://${path}\n`));
     });
 
     /** Stubs curl to serve these contents by URL. Any other URL fails. */

@@ -23,7 +23,7 @@ describe("the prelude of all scripts", () => {
             "  seen:    no answer",
             "  cause:   a firewall",
             "  repair:  open port 6443",
-            "  next up: goes on from this step; nothing that was done before is done again",
+            "  next up: resumes at this step, and skips completed steps",
         ]);
         assert.equal(run.stdout, "worker-1: joining\n");
         assert.equal(run.status, 97);
@@ -40,7 +40,7 @@ describe("the prelude of all scripts", () => {
     it("reports an unhandled command failure", () => {
         const run = runBody('phase "copying"; cat /etc/missing; echo not reached');
 
-        assert.match(run.stderr, /FAILED {2}worker-1, while: copying\n {2}seen: {4}cat \S+ ended with an error\n/);
+        assert.match(run.stderr, /FAILED {2}worker-1, while: copying\n {2}seen: {4}cat \S+ failed\n/);
         assert.equal(run.stdout, "worker-1: copying\n");
         assert.equal(run.status, 97);
     });
@@ -129,7 +129,7 @@ describe("the prelude of all scripts", () => {
 
         const run = node.run(script("one_at_a_time; phase joining"), { NODE: "worker-1" });
 
-        assert.equal(run.stdout, "worker-1: waiting for another step of this machine to end\nworker-1: joining\n");
+        assert.equal(run.stdout, "worker-1: waiting for another script on this machine to finish\nworker-1: joining\n");
         assert.deepEqual(node.calls("flock"), ["flock --nonblock 9", "flock --wait 600 9"]);
     });
 
@@ -139,7 +139,7 @@ describe("the prelude of all scripts", () => {
 
         const run = node.run(script("one_at_a_time"), { NODE: "worker-1" });
 
-        assert.match(run.stderr, /seen: {4}another step still holds \S+\/run\/pulumi-kubeadm-worker-1\.lock/);
+        assert.match(run.stderr, /seen: {4}another script still holds \S+\/run\/pulumi-kubeadm-worker-1\.lock/);
         assert.equal(run.status, 97);
     });
 
@@ -153,7 +153,7 @@ describe("the prelude of all scripts", () => {
 
         await once(child, "close");
 
-        assert.match(stderr, /FAILED {2}worker-1, while: joining\n {2}seen: {4}the step ran into its time limit\n/);
+        assert.match(stderr, /FAILED {2}worker-1, while: joining\n {2}seen: {4}the script timed out\n/);
         assert.equal(stderr.match(/FAILED/g)?.length, 1);
     });
 });

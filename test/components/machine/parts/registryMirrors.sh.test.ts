@@ -45,8 +45,8 @@ describe("registry mirrors", () => {
         const run = place({ "docker.io": mirror });
 
         assert.equal(run.status, 97);
-        assert.match(run.stderr, /seen: {4}there is \S+\/docker\.io\/hosts\.toml already\n/);
-        assert.match(run.stderr, /repair: {2}take docker\.io out of registryMirrors, or that file off the machine\n/);
+        assert.match(run.stderr, /seen: {4}\S+\/docker\.io\/hosts\.toml already exists\n/);
+        assert.match(run.stderr, /repair: {2}remove docker\.io from registryMirrors, or delete the file\n/);
         assert.equal(node.read(`${folder}/docker.io/hosts.toml`), "server = 'https://example.com'");
     });
 

@@ -77,7 +77,7 @@ describe("settings of containerd on a machine", () => {
             const run = install("oom = 2");
 
             assert.equal(run.status, 97);
-            assert.match(run.stderr, /seen: {4}containerd does not take its settings: .*(unknown key|cannot decode)/);
+            assert.match(run.stderr, /seen: {4}containerd rejects the new settings: .*(unknown key|cannot decode)/);
             assert.deepEqual(settings(), {
                 [`${folder}/0.toml`]: "version = 3\noom_score = 1\n",
                 [`${folder}.new/0.toml`]: "version = 3\noom = 2\n",
@@ -95,7 +95,7 @@ describe("settings of containerd on a machine", () => {
 
         assert.equal(run.status, 97);
         assert.match(run.stderr, /seen: {4}containerd does not start: no such runtime\n/);
-        assert.match(run.stderr, /its settings before were put back\n/);
+        assert.match(run.stderr, /the previous settings were restored\n/);
         assert.deepEqual(settings(), { [`${folder}/0.toml`]: "version = 3\noom_score = 1\n" });
     });
 

@@ -5,7 +5,7 @@ import { someValues } from "../../../support/programScripts";
 import { withFunctions } from "../../../support/withFunctions";
 
 const script = prepareWorker.with("ipv6.sh");
-const checks = withFunctions({ main: 'check_pod_network; end_of_checks "a node"' }, script);
+const checks = withFunctions({ main: 'check_pod_network; report_problems "a node"' }, script);
 const healthy = { all: "0", inherited: "0", acceptRa: "2", address: "2: eth0 inet6", cni: "flannel" };
 
 describe("ipv6.sh", () => {

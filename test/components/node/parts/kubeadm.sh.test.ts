@@ -20,12 +20,12 @@ const failures: readonly { readonly title: string; readonly log: string; readonl
     {
         title: "another cluster answers",
         log: 'error: error execution phase preflight: couldn\'t validate the identity of the API Server: cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "sha256:00" are pinned',
-        cause: "the endpoint shows a certificate of another CA",
+        cause: "the endpoint has a certificate from another CA",
     },
     {
         title: "an unrelated TLS server answers",
         log: 'error: could not bootstrap the admin user: Get "https://10.0.0.5:6443/api": tls: failed to verify certificate: x509: certificate signed by unknown authority',
-        cause: "the endpoint shows a certificate of another CA",
+        cause: "the endpoint has a certificate from another CA",
     },
     {
         title: "the token has expired",
@@ -40,12 +40,12 @@ const failures: readonly { readonly title: string; readonly log: string; readonl
     {
         title: "the clock is behind",
         log: "error: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2020-01-01T00:00:00Z is before 2026-01-01T00:00:00Z",
-        cause: "this machine's clock is wrong",
+        cause: "the clock is wrong",
     },
     {
         title: "a port is in use",
         log: "[preflight] Some fatal errors occurred:\n\t[ERROR Port-10250]: Port 10250 is in use",
-        cause: "a port of Kubernetes is taken",
+        cause: "a Kubernetes port is in use",
     },
     {
         title: "the disk is full",
@@ -65,7 +65,7 @@ const failures: readonly { readonly title: string; readonly log: string; readonl
     {
         title: "the kubelet rejects cgroup v1",
         log: "kubelet is configured to not run on a host using cgroup v1. cgroup v1 support is unsupported and will be removed in a future release",
-        cause: "the cgroups of the machine do not fit",
+        cause: "the cgroup setup is not supported",
     },
     {
         title: "swap is enabled again",
@@ -90,7 +90,7 @@ const failures: readonly { readonly title: string; readonly log: string; readonl
     {
         title: "the connection to the endpoint times out",
         log: 'error: couldn\'t validate the identity of the API Server: Get "https://10.0.0.5:6443/api": dial tcp 10.0.0.5:6443: i/o timeout',
-        cause: "an answer did not come in time",
+        cause: "a request timed out",
     },
     {
         title: "the kubelet does not start",
@@ -99,7 +99,7 @@ Unfortunately, an error has occurred, likely caused by:
 	- The kubelet is not running
 	- The kubelet is unhealthy due to a misconfiguration of the node in some way (required cgroups disabled)
 error: error execution phase kubelet-start: failed while waiting for the kubelet to start: The HTTP call equal to 'curl -sSL http://127.0.0.1:10248/healthz' returned error: dial tcp 127.0.0.1:10248: connect: connection refused`,
-        cause: "the kubelet does not run",
+        cause: "the kubelet is not running",
     },
 ];
 
@@ -130,10 +130,7 @@ describe("a failed kubeadm run", () => {
 
         const run = node.run(join, values);
 
-        assert.match(
-            run.stderr,
-            /^ {2}seen: {4}kubeadm ended with an error\n {2}cause: {3}not one of the known ones$/m,
-        );
+        assert.match(run.stderr, /^ {2}seen: {4}kubeadm failed\n {2}cause: {3}unknown$/m);
         assert.match(run.stderr, /^ {4}panic: runtime error\n {4}kubelet exited$/m);
         assert.equal(run.stderr.match(/FAILED/g)?.length, 1);
     });

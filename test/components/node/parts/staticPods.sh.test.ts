@@ -517,7 +517,7 @@ describe("a control plane's static pods, in the settle step,", () => {
         const run = node.settle({}, "export SCRIPT=$$");
 
         assert.equal(run.status, 97);
-        assert.match(run.stderr, /seen: {4}the step ran into its time limit\n/);
+        assert.match(run.stderr, /seen: {4}the script timed out\n/);
         assert.deepEqual(node.running(), old);
     });
 

@@ -61,7 +61,7 @@ describe("etcd-disk.sh", () => {
         const { status, stderr } = node.run(script, values);
 
         assert.notEqual(status, 0);
-        assert.match(stderr, /there is no disk that is empty: \/dev\/nvme0n1 disk Amazon Elastic Block Store\n/);
+        assert.match(stderr, /no empty disk was found: \/dev\/nvme0n1 disk Amazon Elastic Block Store\n/);
         assert.deepEqual(node.calls("mkfs"), []);
     });
 });

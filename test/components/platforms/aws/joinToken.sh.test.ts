@@ -73,7 +73,7 @@ describe("join-token.sh", () => {
         const run = hand();
 
         assert.equal(run.status, 97);
-        assert.match(run.stderr, /seen: {4}the token could not be put into the parameter \/dev\/join-token\n/);
+        assert.match(run.stderr, /seen: {4}the token could not be written to the SSM parameter \/dev\/join-token\n/);
         assert.match(run.stderr, /AccessDeniedException/);
         assert.deepEqual(
             node.calls("kubectl").flatMap((line) => /delete secret (\S+)/.exec(line)?.[1] ?? []),

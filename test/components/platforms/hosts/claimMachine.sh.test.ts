@@ -101,7 +101,10 @@ describe("claim-machine.sh, when a machine is added,", () => {
     });
 
     it("writes the ownership file, and can be run again", () => {
-        assert.deepEqual([claimed().stdout, claimed().stderr], ["node-1: claiming the machine\n", ""]);
+        assert.deepEqual(
+            [claimed().stdout, claimed().stderr],
+            ["node-1: marking the machine as owned by this cluster\n", ""],
+        );
         assert.equal(node.read(mark), "prod 1a2b\n10.0.0.11 key\nnode-1\n");
     });
 
@@ -160,7 +163,7 @@ describe("claim-machine.sh, when a machine is added,", () => {
         assert.deepEqual([run.status, run.stderr], [0, ""]);
         assert.match(
             run.stdout,
-            /^node-1: claiming the machine\nnode-1: resetting the machine, which still has leftovers from when it was node-1\n/,
+            /^node-1: marking the machine as owned by this cluster\nnode-1: resetting the machine, which still has leftovers from when it was node-1\n/,
         );
         assert.ok(!node.exists("/etc/kubernetes"));
         assert.equal(node.read(mark), "prod 1a2b\n10.0.0.11 key 1\nnode-1\n");
@@ -177,7 +180,7 @@ describe("claim-machine.sh, when a machine is added,", () => {
         assert.ok(!node.exists("/var/cache/pulumi-kubeadm"));
         assert.equal(
             node.run(claim, { ...values, NODE: "node-2" }, "delete").stdout,
-            "node-2: the machine is not claimed by this cluster as node-2, so it was not reset\n",
+            "node-2: the machine is not marked as this cluster's node-2, so it was not reset\n",
         );
         assert.equal(node.read(mark), "prod 1a2b\n10.0.0.11 key\nnode-1\n");
     });
@@ -197,7 +200,7 @@ describe("claim-machine.sh, when a machine is added,", () => {
         node.write(mark, "prod 1a2b\n");
         node.write("/etc/kubernetes/kubelet.conf");
 
-        assert.equal(claimed().stdout, "node-1: claiming the machine\n");
+        assert.equal(claimed().stdout, "node-1: marking the machine as owned by this cluster\n");
         assert.ok(node.exists("/etc/kubernetes/kubelet.conf"));
         assert.equal(node.read(mark), "prod 1a2b\n10.0.0.11 key\nnode-1\n");
     });
@@ -363,7 +366,7 @@ describe("claim-machine.sh, when a machine is removed,", () => {
         const run = resetNode();
 
         assert.deepEqual(run.stdout.trim().split("\n"), [
-            "node-1: removing the snapshot and join services",
+            "node-1: removing the systemd units for etcd snapshots and join tokens",
             "node-1: stopping the kubelet and all containers",
             "node-1: removing Kubernetes' network",
             "node-1: removing Kubernetes' files",
@@ -413,7 +416,7 @@ describe("claim-machine.sh, when a machine is removed,", () => {
 
             assert.match(
                 run.stdout,
-                /^node-1: killing a script left by an interrupted update\nnode-1: removing the snapshot and join services/,
+                /^node-1: killing a script left by an interrupted update\nnode-1: removing the systemd units for etcd snapshots and join tokens/,
             );
             assert.deepEqual(await ended, [null, "SIGKILL"]);
         });
@@ -430,7 +433,7 @@ describe("claim-machine.sh, when a machine is removed,", () => {
         it("does not kill the script while it installs a package", async () => {
             node.write(`/proc/${String(step.pid)}/comm`, "dpkg\n");
 
-            assert.match(resetNode().stdout, /^node-1: removing the snapshot and join services/);
+            assert.match(resetNode().stdout, /^node-1: removing the systemd units for etcd snapshots and join tokens/);
             await assertNotKilled();
         });
 
@@ -502,7 +505,7 @@ describe("claim-machine.sh, when a machine is removed,", () => {
 
             assert.equal(
                 resetNode().stdout,
-                "node-1: the machine is not claimed by this cluster as node-1, so it was not reset\n",
+                "node-1: the machine is not marked as this cluster's node-1, so it was not reset\n",
             );
             assert.deepEqual(node.files(), all);
         }

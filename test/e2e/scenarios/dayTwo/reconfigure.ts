@@ -83,11 +83,11 @@ describe("settings of a running cluster", () => {
             },
             {
                 settings: { containerd: `${runtime}.containerd]\ndefault_runtime_name = "kata"` },
-                expected: /containerd does not start: [^]*its settings before were put back/,
+                expected: /containerd does not start: [^]*the previous settings were restored/,
             },
             {
                 settings: { containerd: "", haproxy: { defaults: "timeout klient 1h" } },
-                expected: /refuses its configuration, and keeps the one before: .*got 'klient'/,
+                expected: /rejects the new configuration, and keeps the previous one: .*got 'klient'/,
             },
             {
                 settings: { haproxy: { frontend: "bind 198.51.100.1:6443" } },

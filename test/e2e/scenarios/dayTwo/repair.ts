@@ -110,7 +110,7 @@ describe("status and repair, on a component in another project", () => {
 
         const { code, output } = await project.cli("repair", "--yes").finished;
 
-        assert.deepEqual([code, output.includes("HAProxy refuses its configuration")], [1, true], output);
+        assert.deepEqual([code, output.includes("HAProxy rejects the new configuration")], [1, true], output);
         await assertAdviceWorks(cluster, [{ ...edited, script: "rm /usr/local/sbin/haproxy" }]);
     });
 

@@ -38,7 +38,7 @@ describe("machines that join through user data", () => {
         await Promise.all([straight, killed].map((machine) => boot(machine)));
 
         await waitFor("a machine to ask for its token", 120, async () =>
-            (await journal(straight)).includes("reading the pool's token") ? true : undefined,
+            (await journal(straight)).includes("reading the join token") ? true : undefined,
         );
         assert.deepEqual(await cluster.readyNodes(), ["control-plane-1"]);
         assert.deepEqual(aws.values, []);
@@ -72,7 +72,7 @@ describe("machines that join through user data", () => {
             const ready = await cluster.readyNodes();
             return ready.includes(straight.id) && ready.includes(killed.id) ? true : undefined;
         });
-        assert.match(await journal(straight), /i-0aaaaaaaaaaaaaaa1: has joined$/m);
+        assert.match(await journal(straight), /i-0aaaaaaaaaaaaaaa1: joined the cluster$/m);
         await waitFor("both to have told their group", 60, () =>
             Promise.resolve(aws.launched.length === 2 ? true : undefined),
         );

@@ -33,7 +33,10 @@ describe("take-over.sh", () => {
 
         assert.deepEqual([files[mark], files[`${state}/member`], files[`${state}/unconverted`]], [claim, "", ""]);
         assert.equal(files[`${state}/before-adoption/manifests/etcd.yaml`], "original");
-        assert.deepEqual([run().stdout, node.files()], ["node-1: claiming the machine\n", files]);
+        assert.deepEqual(
+            [run().stdout, node.files()],
+            ["node-1: marking the machine as owned by this cluster\n", files],
+        );
     });
 
     it("replaces the claim of a lost Pulumi state, and keeps its modification time", () => {

@@ -10,7 +10,7 @@
 
 readonly etcd_client=/etc/kubernetes/pki/apiserver-etcd-client.crt
 
-renew_ended_certificates() {
+renew_expired_certificates() {
   local output
   if [[ -n $ETCD_CLIENT_CERTIFICATE ]] && ! x509 -checkend 0 -in "$etcd_client" >/dev/null; then
     phase "replacing the expired etcd client certificate"
