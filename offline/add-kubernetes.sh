@@ -17,8 +17,8 @@ main() {
   offline/add-module.sh coredns "${coredns#coredns-}"
   offline/add-module.sh kubernetes "$version"
   echo "$parts" >"$modules/kubernetes-$version/parts"
-  # The tables of valid flags and fields are generated once per minor version. Regenerate them for 1.N.0, which may
-  # differ from its release candidates.
+  # Generate the tables of valid Kubernetes flags and config fields if this minor version has none yet. Always do so for
+  # 1.N.0 and its release candidates, because flags and fields can still change between them.
   if [[ $version =~ ^1\.[0-9]+\.0 || ! -e config/tables/generated/${version%.*}.json ]]; then
     offline/generate-settings.sh "$version"
   fi

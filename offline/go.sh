@@ -44,8 +44,8 @@ compile() {
   rm -rf "$out.source"
 }
 
-# patched_source FOLDER: if the current Go module has a .patch file, copies the upstream source to FOLDER and patches
-# it. Prints the flag that makes Go use the patched copy.
+# patched_source FOLDER: if the current directory has a .patch file, copies the source of the tool being built to FOLDER
+# and applies the patch. Prints the -modfile flag that makes Go build that copy.
 patched_source() {
   local patch project source
   patch=$(compgen -G "$PWD/*.patch") || return 0

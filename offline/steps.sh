@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sourced by the builds: runs cached build steps in parallel, each with its own log, and explains a failure.
+# Functions for the build scripts that run steps in parallel, cache their results and keep a log of each.
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/cache.sh
@@ -79,7 +79,7 @@ wait_for_step() {
 }
 
 wait_for_steps() {
-  # A dry run (ONLY_PLAN) stops here. The later steps only package the results, and are too quick to be worth listing.
+  # A dry run (ONLY_PLAN) exits here, having listed the slow build steps. Only quick packaging steps follow.
   [[ -z ${ONLY_PLAN:-} ]] || exit 0
   while ((${#running[@]} > 0)); do
     wait_for_step

@@ -74,8 +74,8 @@ function resourceHappening({ names, what, isDeletion }: ResourceChange): Happeni
 }
 
 /**
- * Reports the deletion of a whole KubeadmCluster. Other changes are read from the messages that the KubeadmCluster
- * logs, but a deleted one logs nothing, so this function looks at Pulumi's planned operations.
+ * Reports the deletion of a whole KubeadmCluster, based on the preview's steps. The component normally logs its own
+ * changes, but its code does not run once it is removed from the program.
  */
 function clusterDeletion(steps: readonly Step[]): Happening[] {
     const isDeleted = steps.some(({ op, urn }) => op === "delete" && typeOf(urn) === componentType);
@@ -83,10 +83,7 @@ function clusterDeletion(steps: readonly Step[]): Happening[] {
     return isDeleted ? [happeningOf(effect)] : [];
 }
 
-/**
- * Whether any change, such as an etcd restore, affects all machines. If so, the review omits minor changes to
- * individual machines.
- */
+/** Whether any of the changes affects all machines, as an etcd restore does. */
 export function affectsAllMachines(happens: readonly Pick<Happening, "nodes">[]): boolean {
     return happens.some(({ nodes }) => nodes.includes(allMachines));
 }
@@ -123,8 +120,8 @@ function group(steps: readonly Step[], op: string, what: string): Happening[] {
 }
 
 /**
- * Lists the scripts that run again on machines that have no other change in the review (`announced`). This happens, for
- * example, after pulumi-kubeadm itself is upgraded.
+ * Lists the setup scripts that will run again on each machine, for example after an upgrade of pulumi-kubeadm. Skips
+ * machines that already have a change listed in `announced`.
  */
 function repeatedSteps(cluster: ClusterSteps, announced: readonly Happening[]): Happening[] {
     const known = new Set(announced.flatMap(({ nodes }) => nodes));

@@ -14,7 +14,7 @@ export function isOptionalAddon(urn: string): boolean {
     return typesOf(urn).includes("kubeadm:index:Addons") && typeOf(urn) === "kubeadm:index:Addon";
 }
 
-/** The charts, manifests and built-in addons that are removed, installed or applied again. Removals run first. */
+/** Lists the changes to Helm charts, manifests and built-in addons: first removals, then installations and updates. */
 export function optionalAddonChanges(steps: readonly Step[]): { readonly what: string; readonly noticed: string }[] {
     const addonOf = (urn: string): string => nameOf(urn).replace(/^addon-/, "");
     const components = steps.filter(({ urn }) => isOptionalAddon(urn));
@@ -34,6 +34,6 @@ export function optionalAddonChanges(steps: readonly Step[]): { readonly what: s
         const verb = verbs[components.find(({ urn }) => addonOf(urn) === name)?.op ?? ""];
         return { what: `${name} ${verb ?? "is applied again, with its current secrets and options"}`, noticed: "" };
     });
-    // Sorted, because a saved review is compared as text.
+    // Sort for a stable order, because `up --reviewed` compares these lines with those saved by `review --save`.
     return [removed, applied].flatMap((lines) => lines.sort((one, other) => (one.what < other.what ? -1 : 1)));
 }

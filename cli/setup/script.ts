@@ -33,6 +33,6 @@ export async function planScript({ path, args = [], env = {} }: ScriptCall): Pro
     if (exitCode !== 0) {
         return { work: [], problems: [stderr.trim().replaceAll("\n", " ") || `${path} exited with code ${exitCode}`] };
     }
-    // Each output line names a pending task. Ignore paths: a script with nothing to do prints its cached output's path.
+    // The script prints one pending task per line. Skip lines that start with "/": those are paths of cached results.
     return { work: stdout.split("\n").filter((line) => line !== "" && !line.startsWith("/")), problems: [] };
 }

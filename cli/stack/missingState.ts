@@ -18,8 +18,8 @@ function readCheckpoint(stack: Stack): string {
 }
 
 /**
- * Describes the evidence, if any, that a stack without a Pulumi state once had a cluster: a kubeconfig, or encrypted
- * config values. Ignores encrypted values after a `destroy`, which leaves them in the stack file.
+ * Tells a lost Pulumi state from a new stack. Returns a message if a kubeconfig or encrypted config values suggest that
+ * the stack has a cluster. Encrypted values do not count after a `destroy`, which leaves them in Pulumi.STACK.yaml.
  */
 export function signOfLostState(stack: Stack): string | undefined {
     if (readIfPresent(join(stack.folder, "kubeconfig")) !== "") {

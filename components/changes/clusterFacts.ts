@@ -71,11 +71,13 @@ export interface ClusterFacts
     /** The machines that were already part of the cluster when it was adopted. */
     readonly adopted?: readonly string[];
     /**
-     * The nodes that get a new kubelet and containerd when `adoption` changes to `manage`, and whether each needs a
-     * drain or only a restart. Computed while `adoption` is `observe`.
+     * For an adopted cluster with `adoption: observe`. Switching to `manage` will replace the kubelet and containerd on
+     * these nodes. The value says whether that needs a drain or only a restart.
      */
     readonly conversions?: Readonly<Record<string, "drain" | "restart">>;
-    /** The entries of `confirmDeletion` that are used up; each entry allows only one deletion. */
+    /**
+     * The entries of the config key `confirmDeletion` that have already allowed a deletion and cannot allow another.
+     */
     readonly confirmed?: readonly string[];
     readonly deletionProtection?: boolean;
     readonly kubernetesVersion: string;
@@ -98,9 +100,12 @@ export interface ClusterFacts
     readonly httpProxy?: HttpProxy;
     /** For each node, the date on which `pulumi up` last triggered the renewal of its certificates. */
     readonly renewals: Readonly<Record<string, string>>;
-    /** No worker's kubelet serving certificate was issued before this date. Absent if there are no workers. */
+    /**
+     * The issue date from which the renewal of all workers' kubelet serving certificates is scheduled. Workers that
+     * joined later have newer certificates. Absent if there are no workers.
+     */
     readonly workerCertificatesIssued?: string;
-    /** For each node, the machine that received its join token, and when. Saved when `pulumi up` completes. */
+    /** For each node, the identity of its machine and the time at which `pulumi up` allowed it to join. */
     readonly admissions?: Readonly<Record<string, Admission>>;
     /** Kubelet settings by pool name, for the pools that have their own. */
     readonly poolKubelets: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
@@ -114,13 +119,15 @@ export interface ClusterFacts
     /** Names of the auto scaling pools, whose machines join without SSH. */
     readonly autoscalingPools: readonly string[];
     /**
-     * On platform `local`: each machine's host number within the subnet. Omits machines whose number can be derived
-     * from their name.
+     * On platform `local`: each machine's IP address, as an offset in the subnet (40 for 172.30.0.40). Omits machines
+     * whose offset follows from their name.
      */
     readonly hosts: MachineRecords["hosts"];
 }
 
-/** The fields of `ClusterFacts` that depend on the previous `pulumi up` as well as on the configuration. */
+/**
+ * The fields of `ClusterFacts` that cannot be computed from the config alone, because they depend on earlier updates.
+ */
 export type CarriedOverFacts = Pick<
     ClusterFacts,
     "renewals" | "workerCertificatesIssued" | "generations" | "restore" | "hosts"

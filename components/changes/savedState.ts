@@ -24,24 +24,23 @@ export interface SavedState extends Revision {
     /** A random ID that links this stack to its cluster. Empty if an older pulumi-kubeadm release wrote the state. */
     readonly stackId: string;
     readonly keys: Fingerprints;
-    /** The seed of the encryption keys. This field and the next three are secret. */
+    /** The seed of the keys that encrypt Secrets at rest. Do not log this field or the next three. */
     readonly encryptionSeed: string;
     /** The kubeconfig that this program's scripts use. */
     readonly kubeconfig: string;
     readonly admin: readonly Connection[];
     readonly controlPlanes: readonly Connection[];
-    /** Whether an etcd restore was interrupted after it had discarded the old cluster. */
+    /** Whether a rebuild from an etcd snapshot has discarded the old cluster but has not finished yet. */
     readonly isRestoring: boolean;
 }
 
-/** Reads a cluster's resources from the Pulumi state. `prefix` is the name prefix of its node resources. */
+/** Reads a cluster's `SavedState` from the Pulumi state. The names of its node resources start with `prefix`. */
 export function savedState(resources: Resources, facts: ClusterFacts, prefix: string): SavedState {
     const { clusterName, controlPlaneEndpoint, controlPlaneNodes, restore } = facts;
     const { byName, output, text } = reader(resources, clusterName);
     const { sources, fingerprints, record } = savedKeys(resources, clusterName);
-    // Finds the current name of a key or certificate resource; the name changes with each key rotation. Try the name
-    // from the last completed rotation phase first. If an interrupted update has deleted that resource, use the name
-    // from the interrupted phase.
+    // Returns the name that a key or certificate resource has in the state. The name includes a version, which key
+    // rotation changes. Tries the version of the last completed `pulumi up`, then that of an interrupted one.
     const existing = (name: string, versionOf: typeof signingVersion): string =>
         [facts.rotation, record?.to]
             .map((rotation) => versioned(name, versionOf(rotation ?? neverRotated)))
@@ -50,7 +49,7 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     const cas = [...sources].map(
         ([version, { given }]) => given.ca?.certPem ?? text(versioned("pki-kubernetes", version), "certPem"),
     );
-    // The casts are safe because these outputs echo inputs that this program set.
+    // The casts below are safe: each output is a copy of a resource input that this program set.
     const connectionOf = (name: string): Connection[] =>
         [byName.get(name)?.["connection"] ?? []].flat() as Connection[];
     const revision = output("state-revision", "input") as Revision | undefined;
@@ -74,7 +73,8 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
 }
 
 /**
- * Reads all sets of cryptographic keys from the Pulumi state, even partly created ones. Each key rotation adds a set.
+ * Reads what the Pulumi state records about the cluster's PKI keys. During a key rotation, this covers both the old
+ * keys and any new keys created so far.
  */
 export function savedKeys(resources: Resources, clusterName: string): SavedKeys {
     const { text } = reader(resources, clusterName);
@@ -99,14 +99,14 @@ export function savedKeys(resources: Resources, clusterName: string): SavedKeys 
     return { sources, record, fingerprints };
 }
 
-/** Whether the Pulumi state has a resource that reserves a machine in `hosts` for this cluster. */
+/** On platform `hosts`: whether the Pulumi state shows that this cluster has reserved any of the user's machines. */
 export function hasClaims(resources: Resources, prefix: string): boolean {
     return Object.keys(resources).some((urn) =>
         urn.includes(`kubeadm:platforms:HostMachine$command:local:Command::${prefix}machines-`),
     );
 }
 
-/** Whether the Pulumi state records that `kubeadm init` has run. In an adopted cluster, adopt-nodes.sh runs instead. */
+/** Whether the Pulumi state records that this stack has run `kubeadm init` or adopted an existing cluster. */
 export function isInitialized(resources: Resources, clusterName: string): boolean {
     return reader(resources, clusterName).byName.has(`${clusterName}-init`);
 }

@@ -1,7 +1,7 @@
 import { type EtcdSnapshots, minutesOf } from "../../config/values/snapshots";
 import { readScript, type Value } from "../machine/script";
 
-/** The command that takes a snapshot. It is installed on each machine that runs an etcd member. */
+/** The script that takes an etcd snapshot. It is installed on each machine that runs an etcd member. */
 const snapshotScript = readScript("components/etcd/etcd-snapshot.sh").trimEnd();
 
 /** The input variables for backup.sh, if the machine runs an etcd member. */

@@ -9,7 +9,7 @@ import type { KubeadmApps } from "./args";
 
 /**
  * Builds the output `apps`: the ingress address, and the names of the IngressClass, GatewayClass and StorageClass.
- * Omitted if both ingress and storage are disabled.
+ * Returns an empty object if both ingress and storage are disabled.
  */
 export function appsOutput(
     config: ClusterConfig,

@@ -7,14 +7,15 @@ import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
 import { RemoteScript } from "../machine/remoteScript";
 
-/** Copies a Pulumi output as a secret, and replaces its dependencies with the single resource `anchor`. */
+/** Returns a secret copy of `value` whose only Pulumi dependency is the resource `anchor`. */
 export function secretDependingOnlyOn(anchor: pulumi.Resource, value: pulumi.Output<string>): pulumi.Output<string> {
     return pulumi.secret(anchor.urn.apply(() => resolveOutputs(value) as Promise<string>));
 }
 
 /**
- * Turns off `deleteBeforeReplace` for `RemoteScript` resources. In stacks deployed by older pulumi-kubeadm releases,
- * the user's own resources depend on these scripts, so rerunning a script would otherwise delete those resources.
+ * Turns off `deleteBeforeReplace` for `RemoteScript` resources. Needed for stacks deployed by older pulumi-kubeadm
+ * releases, where the user's resources depend on these scripts. Pulumi would delete those dependents too when it
+ * replaces a script.
  */
 export const rerunWithoutDeleting: pulumi.ResourceTransformation = ({ resource, props, opts }) =>
     resource instanceof RemoteScript && opts.replaceOnChanges?.includes("stdin") === true

@@ -13,8 +13,8 @@ const lockedPrefix = "locked ";
 const entriesPerPatch = 500;
 
 /**
- * Runs `work` while holding the pool's rollout lock, a file lock on the machine that runs kubectl. `work` receives the
- * pool's progress, which is stored in the ConfigMap pulumi-kubeadm-rollout.
+ * Runs `work` under a lock, so that only one rollout of this worker pool runs at a time. `work` receives the rollout's
+ * progress, which is stored in the ConfigMap pulumi-kubeadm-rollout.
  */
 export async function withProgress(
     pool: string,

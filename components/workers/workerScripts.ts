@@ -11,15 +11,15 @@ import { sysctlScripts } from "../node/sysctls";
 import type { Revision } from "./revisions";
 
 /**
- * Checks the machine and downloads the node software. A new machine installs the software at once; a running node
- * installs it later, when it is reconfigured.
+ * Checks the machine and downloads the node software. On a new machine, it also installs the software. On a running
+ * node, `reconfigureRuns` installs it later.
  */
 export function prepareRun(args: NodeArgs): RemoteRun {
     const values = { ...prepareValues(args), ...podNetworkValues(args) };
     return { ...onMachine(args), script: prepareScript(args), values, limitSeconds: 900 };
 }
 
-/** Sets the user's kernel parameters again, because prepare.sh resets some of them. */
+/** Reapplies the sysctls from the stack config, because the node setup script (prepare.sh) overwrites some of them. */
 export function sysctlRuns({ machine, context }: NodeArgs): RemoteRun[] {
     return sysctlScripts(context.sysctls).map(({ script, values }) => ({
         connection: machine.connection,
@@ -44,9 +44,9 @@ export function membershipRun(args: NodeArgs, token: pulumi.Output<string>): Rem
 }
 
 /**
- * Checksums of a worker's setup scripts and their variables. The checksums leave out the machine's name and address, so
- * they are known in a preview and equal for workers with the same settings. They are HMACs because the variables
- * include passwords.
+ * Computes checksums of a worker's setup scripts and their variables, to detect when the worker needs an update. The
+ * machine's name and address are left out, so the checksums are known in a preview and match for identically configured
+ * workers. Uses HMAC because the variables include passwords.
  */
 export function revisionOf(worker: NodeArgs): pulumi.Output<Revision> {
     const none = pulumi.output("");

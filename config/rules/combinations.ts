@@ -11,9 +11,8 @@ type Fields = Readonly<Record<string, Json>>;
 export type Combination = (fields: FieldReader, version: string) => string | false;
 
 /**
- * Looks up settings by a dotted path, such as "kubeReserved.cpu". `layers` holds the cluster-wide settings, followed by
- * any pool settings that override them. The set `read` collects the top-level fields that were looked up, so that
- * `combinationProblems` knows which fields a rule depends on.
+ * Looks up kubelet or kube-proxy settings by a dotted path, such as "kubeReserved.cpu". Later `layers` (a pool's
+ * settings) override earlier ones (the cluster's). Each top-level field that is looked up is recorded in `read`.
  */
 export class FieldReader {
     readonly read = new Set<string>();

@@ -2,8 +2,8 @@ import type { Finding } from "../../health/finding";
 import type { Fix } from "../../health/fix";
 
 /**
- * The order of fixes: systemd services, then etcd, then anything that writes to the Kubernetes API. The names are
- * explained at `Fix` and `MachineAction`. Pulumi orders the "step" fixes, which rerun Command resources.
+ * The order in which fixes run: systemd services, then etcd, then anything that writes to the Kubernetes API. Each
+ * entry is a `MachineAction` or the `kind` of a `Fix`.
  */
 const order = ["forget", "start", "etcd", "grant-admin", "register", "node", "pod", "object", "step"];
 
@@ -17,8 +17,8 @@ export function planRepair(findings: readonly Finding[], attempted: readonly Fin
         if (fix.kind !== "machine") {
             return order.indexOf(fix.kind);
         }
-        // If the Node object was deleted, start the kubelet after the "register" fix, which resets the machine's pod
-        // network. Otherwise the kubelet would re-register the Node before that reset.
+        // If the Node object was deleted, delay starting its kubelet until the "register" fix has reset the machine's
+        // pod network. Otherwise the kubelet would recreate the Node before that reset.
         return order.indexOf(fix.target === "kubelet" && deleted.includes(fix.machine) ? "node" : fix.action);
     };
     return [...new Map(fixes.map((fix) => [JSON.stringify(fix), fix])).values()].sort(

@@ -5,7 +5,7 @@ import { certificatesOf, daysBetween } from "../../health/rules/certificates";
 import type { Limits } from "../../health/rules/rule";
 import { reportOf, type Observation } from "../../health/observation";
 
-/** A load balancer that the stack sets up. */
+/** A row of the load balancer table in `npm run status`. */
 export interface BalancerRow {
     readonly name: string;
     readonly health: Health;

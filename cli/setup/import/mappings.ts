@@ -21,7 +21,7 @@ type Mapping = (value: Json, name: string) => Outcome;
  */
 export type Mappings = Readonly<Record<string, Mapping>>;
 
-/** Maps a kubeadm field to a stack config key. A `*` in `path` is replaced with the name of the kubeadm field. */
+/** Maps a kubeadm field to the stack config key `path`. A `*` in `path` stands for the kubeadm field's name. */
 function to(path: string, read: (value: Json) => Json = (value) => value, note?: string): Mapping {
     return (value, name) => ({
         to: path.split(".").map((segment) => (segment === "*" ? name : segment)),

@@ -80,8 +80,8 @@ export function vpcProblems(config: ClusterConfig, seen: VpcInfo | undefined, ex
 }
 
 /**
- * Warns about VPC settings that may cause trouble. A running cluster gets no DNS warning, because its nodes already
- * resolve the endpoint.
+ * Warns about the settings of an existing VPC. For a new cluster: custom DNS servers, which may not resolve the API
+ * server's name. For a running cluster: secondary VPC CIDRs that overlap the pod or Service subnet.
  */
 export function vpcWarnings(config: ClusterConfig, seen: VpcInfo | undefined, exists: boolean): string[] {
     const { awsVpc: vpc } = config;

@@ -11,8 +11,8 @@ export const loginUser = "admin";
 // By default, sshd starts dropping connections when ten logins are pending.
 const sshd = "MaxStartups 200\nMaxSessions 200\nPasswordAuthentication no\n";
 
-// Turn off PerSourcePenalties. All connections come from the bastion, which OpenSSH 9.8 and newer would block after a
-// few failed logins. Older versions fail to start with this option, so test for it first.
+// Turn off sshd's PerSourcePenalties (OpenSSH 9.8+), which blocks a client IP after a few failed logins. It would block
+// the bastion, and with it all SSH access. Test for the option first, because an older sshd fails to start with it.
 const noPenalties =
     "if sshd -G -o PerSourcePenalties=no >/dev/null 2>&1; then " +
     "echo 'PerSourcePenalties no' >/etc/ssh/sshd_config.d/pulumi-kubeadm-penalties.conf; fi";
@@ -53,9 +53,8 @@ export function userData(args: UserDataArgs): string {
 }
 
 /**
- * cloud-init user data for EC2 instances. Users also call this through `machineUserData({ revision: 2 })` in their own
- * Pulumi programs, and different user data would replace their machines. So do not change the output; add a new
- * revision to `machineUserData` instead.
+ * cloud-init user data for EC2 instances. Do not change the output: users get it from the public function
+ * `machineUserData({ revision: 2 })`, and a change would replace their machines. Add a new revision instead.
  */
 export function instanceUserData(args: UserDataArgs): string {
     const config = cloudConfig(args);
