@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Upgrades each dependency shared by the Go modules in modules/ to the newest version that any of them requires, so that
-# it is compiled only once. With --check, only lists the dependencies that need upgrading. Modules that match $optional
-# never cause an upgrade in other modules, since `npm start` would then have to recompile those. Modules listed in
-# unaligned.txt are ignored.
+# Makes the Go modules in modules/ use the same version of each shared dependency, so that it is compiled only once.
+# The newest required version wins. With --check, only lists the outdated dependencies.
+# Modules that match $optional are upgraded too, but have no say in the version. Otherwise, changing an optional module
+# would make `npm start` recompile the others. Modules listed in unaligned.txt are ignored.
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/modules"
 export LC_ALL=C GOTOOLCHAIN=${GOTOOLCHAIN:-local} GOWORK=off GOFLAGS=-mod=mod
@@ -45,8 +45,8 @@ older_requirements() {
       <(kept_versions) - | sort
 }
 
-# Prints "MODULE PREFIX" lines: MODULE must not be upgraded to any PATH@VERSION that starts with PREFIX. This pins the
-# upstream project that MODULE builds, and skips the versions that its go.mod excludes.
+# Prints the upgrades to skip as "MODULE PREFIX" lines, where PREFIX matches the start of a dependency's PATH@VERSION.
+# They come from go.mod: `tool` names the program being built, whose version is pinned, and `exclude` bans versions.
 kept_versions() {
   lines_of tool | sed --regexp-extended 's#^([^ ]+ (github\.com/)?[^/]+/).*#\1#'
   lines_of exclude | sed --regexp-extended 's#^([^ ]+ [^ ]+) ([^ ]+).*#\1@\2#'

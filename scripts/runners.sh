@@ -4,8 +4,8 @@
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit
 
-# A command prefix that installs Pulumi and other missing software, then runs the command that follows "--". The loop
-# forwards the calling script's --online or --offline flag.
+# `"${prepare[@]}" -- COMMAND` installs Pulumi and other missing software, then runs COMMAND. The loop below passes on
+# the calling script's --online or --offline flag.
 prepare=(node cli/bin.js prepare)
 for argument; do
   [[ $argument != --@(online|offline) ]] || prepare+=("$argument")

@@ -45,8 +45,9 @@ export function descriptions(cluster: ClusterSteps): Description[] {
 }
 
 /**
- * A node's configuration before and after the update. Older pulumi-kubeadm releases stored the whole configuration in
- * one Pulumi component per node. If the stack still has such a component, the old values are read from it.
+ * A node's configuration before and after the update, read from the inputs of Pulumi components. Configuration shared
+ * by all nodes has its own components (`documents`). In stacks deployed by older pulumi-kubeadm releases, its old
+ * values are in the node's component instead.
  */
 function describeNode(
     name: string,
@@ -70,8 +71,8 @@ function fromPool(name: string, pool: Step | undefined, formerInputs: Inputs): O
     if (pool?.op === "update") {
         return { before: workerInputs(name, before), after: workerInputs(name, after) };
     }
-    // Older pulumi-kubeadm releases stored one JoinConfiguration per worker, with the worker's address and flags. A
-    // diff against the pool's shared JoinConfiguration would be misleading, so report no change.
+    // Report the JoinConfiguration as unchanged when migrating from an older pulumi-kubeadm release. Those releases
+    // stored it per worker, with the worker's address and flags, so it is not comparable to the pool's.
     const { nodeConfiguration } = formerInputs;
     return pool?.op === "create" && nodeConfiguration !== undefined
         ? { before: formerInputs, after: { ...workerInputs(name, after), nodeConfiguration } }

@@ -12,7 +12,7 @@ export interface ClusterSteps extends Pick<Preview, "steps"> {
     readonly declared?: readonly string[];
 }
 
-/** Whether a resource is a worker pool's Pulumi component. Node names end in a number, never in "-pool". */
+/** Whether a resource is a worker pool's component. Nodes have the same type, but their names end in a number. */
 export function isPool(urn: string): boolean {
     return typeOf(urn) === nodeType && urn.endsWith("-pool");
 }

@@ -4,13 +4,16 @@ import { yamlDocument } from "../../base/yamlDocument";
 // `pulumi-kubeadm/dns` distinguishes them from the pods of kubeadm's CoreDNS Deployment.
 const labels = { "k8s-app": "kube-dns", "pulumi-kubeadm/dns": "node" };
 
-/** The strategic merge patch that turns a copy of kubeadm's CoreDNS Deployment into a DaemonSet. */
+/**
+ * Besides kubeadm's CoreDNS Deployment, this program runs a CoreDNS DaemonSet, so that each node answers its own DNS
+ * queries. Returns the strategic merge patch that derives the DaemonSet's spec from the Deployment's.
+ */
 export function nodeDnsPatch(): string {
     return yamlDocument({
         metadata: { labels: { "k8s-app": "kube-dns" } },
         spec: {
             selector: { matchLabels: labels },
-            // Every node keeps a CoreDNS pod during a rollout: the new pod is ready before the old one is deleted.
+            // Start a node's new DaemonSet pod before deleting the old one, so that DNS on the node keeps working.
             updateStrategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: "10%", maxUnavailable: 0 } },
             template: { metadata: { labels }, spec: onEachNode },
         },
@@ -28,8 +31,8 @@ const onEachNode = {
             // Request less CPU than kubeadm's pods, because this pod serves only one node. It needs the same memory,
             // because it still caches all Services.
             resources: { requests: { cpu: "25m" } },
-            // Probe often, but tolerate slow answers. While this pod is unready, the node's DNS queries go to other
-            // nodes, which may be down.
+            // Probe often, so that the pod becomes ready quickly. Be slow to mark it unready, because that sends the
+            // node's DNS queries to other nodes, which may be down.
             readinessProbe: { periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 6 },
         },
     ],

@@ -41,7 +41,10 @@ function changed(before: Readonly<Record<string, string>>, after: Readonly<Recor
     return Object.keys(after).filter((name) => name in before && after[name] !== before[name]);
 }
 
-/** Lists the changes in this update that cannot be combined with a key rotation or an adoption. */
+/**
+ * Describes this update's upgrade, etcd restore, and added, removed or replaced machines, for an error message. None of
+ * these is allowed while rotating keys or adopting an existing cluster.
+ */
 export function machineChanges(before: Cluster, after: Cluster, ignored: readonly string[] = []): string[] {
     const names = (cluster: Cluster): string[] => [...namesOf(cluster), ...Object.keys(cluster.machines ?? {})];
     const only = (one: Cluster, other: Cluster): string[] => {
@@ -57,7 +60,7 @@ export function machineChanges(before: Cluster, after: Cluster, ignored: readonl
     ];
 }
 
-/** The consequences of changed platform-specific settings. */
+/** Asks the platform (such as AWS) how changes to its own settings affect the running cluster. */
 export function platformChanges(before: Cluster, after: Cluster): PlatformChanges {
     return platforms[after.platform].changes(before, after, replacedNodes(before, after));
 }
@@ -95,13 +98,13 @@ export function replacementRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses to replace so many nodes that `pulumi up` would deadlock. Each replacement that waits for an earlier one
- * occupies one of Pulumi's --parallel slots, and the replacement in progress needs a free slot.
+ * Refuses to replace more nodes than Pulumi's --parallel limit. Replacements wait for each other, and each one holds a
+ * slot while it waits. If they held all slots, `pulumi up` would deadlock.
  */
 export function parallelismRules(before: Cluster, after: Cluster, parallelism: number): string[] {
     const { surges } = platforms[after.platform];
-    // Count only the machines that are deleted before their replacement joins. That always includes external etcd
-    // members.
+    // Count only machines that are deleted before their replacement joins. If the platform `surges` (adds the new node
+    // first), that leaves only the external etcd members.
     const { length } = replacedNodes(before, after).filter((name) => !surges || after.etcdNodes.includes(name));
     return length <= parallelism || isRestored(before, after)
         ? []
@@ -116,8 +119,8 @@ function lossRules(before: Cluster, after: Cluster): string[] {
     const [moved, resized] = [movedNodes(before, after), resizedNodes(before, after)];
     const keyOf = (name: string): string =>
         moved.includes(name) ? "hosts" : resized.includes(name) ? platforms[after.platform].sizeKey : "replace";
-    // Replacing a machine during an upgrade is normally refused. Allow it for a lost machine, or the upgrade could
-    // never finish. The user marks a machine as lost by both changing it in `hosts` and adding it to `replace`.
+    // Machines cannot be replaced during an upgrade, except for one that has died and would block the upgrade forever.
+    // The user declares this by changing the machine's entry in `hosts` and also adding its name to `replace`.
     const isLost = (name: string): boolean =>
         moved.includes(name) && after.replace.includes(name) && !before.replace.includes(name);
     const blocked = requested.filter((name) => !isLost(name));
@@ -166,8 +169,8 @@ function quorumRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses an update that both removes nodes and changes the machine that runs kubectl. Pulumi would try to drain the
- * nodes by running kubectl on the old machine, or with the old SSH login.
+ * Refuses to remove nodes while the admin machine, on which this program runs kubectl, is replaced or gets a new SSH
+ * login. To drain the nodes, Pulumi would use the outdated SSH connection saved in its state.
  */
 function adminRules(before: Cluster, after: Cluster): string[] {
     const machine = changedAdmin(before, after);
@@ -182,10 +185,7 @@ function adminRules(before: Cluster, after: Cluster): string[] {
           ];
 }
 
-/**
- * Checks whether the machine that runs kubectl is replaced or gets a new SSH login. If so, returns the start of an
- * error message, such as "hosts: admin".
- */
+/** If the admin machine is replaced or gets a new SSH login, returns "CONFIG_KEY: MACHINE" for the error message. */
 function changedAdmin(before: Cluster, after: Cluster): string | undefined {
     if (before.localLoadBalancers !== after.localLoadBalancers) {
         return `localLoadBalancers: ${loadBalancer}`;

@@ -41,8 +41,8 @@ export function clusterAddons(args: PhaseArgs, clusterSteps: readonly pulumi.Res
                     hasOneNode: hasOneNode(config),
                     hasExternalCloudProvider: hasExternalCloudProvider(config),
                     members,
-                    // In an existing cluster, wait for the nodes to be updated: until then they may lack the
-                    // metrics-server image and verifiable kubelet certificates.
+                    // In an existing cluster, update the nodes first. Until then, they may lack the metrics-server
+                    // image, or kubelet serving certificates that metrics-server trusts.
                     dependsOn: exists ? members : clusterSteps,
                 },
                 { parent },

@@ -21,7 +21,7 @@ export interface ClusterArgs extends RestoreSource {
     readonly renewals: Readonly<Record<string, string>>;
     /** Changing this date renews the kubelet serving certificates of all workers. */
     readonly workerCertificatesIssued?: string | undefined;
-    /** Maps each node name to the machine that had that name at the end of the last completed `pulumi up`. */
+    /** For each node name, which machine was allowed to join and when, as of the last completed `pulumi up`. */
     readonly admissions: Readonly<Record<string, Admission>>;
     /** Version of the Secrets encryption key that all API servers have when `pulumi up` starts. @default 0 */
     readonly keyVersion?: number;
@@ -30,7 +30,7 @@ export interface ClusterArgs extends RestoreSource {
      * keys are derived. @default none
      */
     readonly keys?: Fingerprints;
-    /** The sets of cryptographic keys to use, and the progress of their rotation. @default one generated set of keys */
+    /** How to obtain the PKI's keys, and how far a key rotation has progressed. @default one generated set of keys */
     readonly keyPlan?: KeyPlan;
     /** Whether this stack took over an existing cluster instead of creating one. @default false */
     readonly isAdopted?: boolean;
@@ -38,7 +38,7 @@ export interface ClusterArgs extends RestoreSource {
     readonly wasObserved?: boolean;
     /** The start time of this `pulumi up`, in ISO 8601. */
     readonly now: string;
-    /** The entries of `manifests` and `charts`. @default none */
+    /** What the user deploys through the config keys `manifests` and `charts`. @default none */
     readonly userReleases?: readonly UserRelease[];
     /** The names of the resources in the Pulumi state. @default none */
     readonly existingResources?: ReadonlySet<string>;

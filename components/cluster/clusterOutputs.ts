@@ -45,7 +45,7 @@ export function sshCommands(
         `ssh ${usesAgent ? "-o ForwardAgent=no" : `-i ${folder}/${key}`} -o UserKnownHostsFile=${folder}/known_hosts`;
     const sshToAdmin = sshWith(adminKey === undefined ? "login-key" : "admin-key");
     const identities = usesAgent ? "IdentityFile=none" : "IdentitiesOnly=yes";
-    // A ProxyCommand does not inherit the options of the outer ssh.
+    // Options for the ssh to the jump host. It runs as a ProxyCommand, so it inherits none from the main ssh command.
     const proxyOptions = `-F none -o BatchMode=yes -o ${identities} -o StrictHostKeyChecking=yes`;
     const entries = machines.map((machine) => {
         const { name, connection } = machine;

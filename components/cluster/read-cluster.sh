@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Prints the ConfigMap pulumi-kubeadm-state and, on request, the PersistentVolumes and the responses for API_PATHS.
+# Prints the ConfigMap pulumi-kubeadm-state and the API server's response for each URL path in API_PATHS.
+# If WITH_VOLUMES is true, also prints the bound PersistentVolumes, the nodes, and each pod's volume claims.
 # Read-only. The last line of output says whether the API server answered.
 : "${WITH_VOLUMES:?}" "${API_PATHS[@]-}"
 

@@ -2,8 +2,8 @@ import type * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 
 /**
- * A resource that represents the data in etcd. It is replaced whenever `pulumi up` restores a snapshot, including each
- * retry of an interrupted restore. All machines depend on this resource.
+ * A marker resource that is replaced on every attempt to restore an etcd snapshot. All machines depend on it, so that a
+ * restore rebuilds them.
  */
 export function clusterDataMarker(
     name: string,

@@ -73,8 +73,8 @@ export interface EtcdArgs {
     /** Whether an earlier `pulumi up` has finished creating this etcd cluster. */
     readonly exists: boolean;
     /**
-     * The `deletedWith` target of the resources that remove etcd members. Restoring a snapshot deletes this marker, so
-     * Pulumi skips `etcdctl member remove` for the etcd cluster that is being discarded.
+     * A marker resource that is deleted when a snapshot is restored. The scripts that remove etcd members set
+     * `deletedWith` to it, so that Pulumi does not run them against the etcd cluster that is being discarded.
      */
     readonly removalMarker: pulumi.Resource;
     /** The name of the Pulumi resource that copies the snapshot to the machine during a restore. */
@@ -150,9 +150,7 @@ class EtcdMember extends pulumi.ComponentResource {
         this.prepared = this.onMachine("prepare", prepare, prepareValues(args, this.certificates), "run", []);
     }
 
-    /**
-     * Bootstraps a new etcd cluster on this member. The returned Pulumi resource ensures that this happens only once.
-     */
+    /** Declares the resource that bootstraps a new etcd cluster on this member. Later updates do not rerun it. */
     initializeEtcd(name: string, { exists, snapshotName, snapshot }: EtcdArgs, parent: Etcd): RemoteScript {
         const { machine, context } = this.args;
         const { admin, origin } = context;

@@ -20,9 +20,9 @@ export interface ProgramStepArgs extends Pick<local.CommandArgs, "stdin" | "dele
 }
 
 /**
- * A `local.Command` resource that, on creation or replacement, calls a function in the running Pulumi program. Scripts
- * and secrets that the function uses are not stored in the Pulumi state. `delete` must be a self-contained shell
- * command, because `pulumi destroy` does not run the program.
+ * A resource that calls the TypeScript function `run` when it is created or replaced. It is a `local.Command` whose
+ * shell command calls back into the running Pulumi program over a socket. This keeps the scripts and secrets that `run`
+ * uses out of the Pulumi state. `delete` cannot call back, because `pulumi destroy` does not run the program.
  */
 export class ProgramStep extends local.Command {
     private readonly desired: unknown;
@@ -30,12 +30,12 @@ export class ProgramStep extends local.Command {
     constructor(name: string, args: ProgramStepArgs, opts: pulumi.CustomResourceOptions) {
         const { server, run, triggers, reads, ...inputs } = args;
         const none = (): pulumi.Resource[] => [];
-        // Delay this resource until `reads` has resolved, by depending on a promise that then yields no resources. The
-        // promise is wrapped in a list for speed. Given a bare promise, Pulumi searches every object reachable from the
-        // dependencies for unknown values, which takes quadratic time in the number of workers.
+        // Delay this resource until `reads` has resolved: Pulumi awaits promises in `dependsOn`. Keep the promise
+        // inside an array. With a bare promise, Pulumi deep-scans all dependencies for unknown values, which takes
+        // quadratic time in the number of workers.
         const dependsOn = [resolveOutputs(reads).then(none, none)] as unknown as pulumi.Resource[];
-        // Bind the handler to the current async context, where the Pulumi SDK keeps its runtime state. Socket callbacks
-        // do not inherit that context.
+        // The Pulumi SDK keeps its runtime state in the async context. `server` calls the handler from a socket
+        // callback, which would lose that context without `bind`.
         const handler = AsyncResource.bind((stop: AbortController) => whileEngineRuns(run, stop));
         super(
             name,

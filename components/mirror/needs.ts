@@ -85,8 +85,8 @@ export function neededImages(config: ClusterConfig): NeededImage[] {
             /^([^/]+)\/([^:]+):([^@]+)(?:@(.+))?$/.exec(pulledAs) ?? [];
         const mirrors = config.registryMirrors[registry] ?? config.registryMirrors[defaultRegistry] ?? [];
         const image = { name, registry, repository, tag, digest, mirrors };
-        // If the registry of `imageRepository` has no mirrors, look for the image in the registry itself. Two cannot be
-        // checked this way: docker.io has its API on another host, and localhost means the node, not this computer.
+        // If the registry has no mirrors, look for the image in the registry itself. Skip docker.io, whose API is on
+        // another host. Also skip localhost, which refers to the node and not to this computer.
         const isDirect = mirrors.length === 0 && !/^(docker\.io|localhost|127\.[\d.]+)(:|$)/.test(registry);
         return pulledAs === name
             ? image

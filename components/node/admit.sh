@@ -20,7 +20,8 @@ main() {
     phase "this machine has already joined the cluster"
     return
   fi
-  # Clean up after the previous machine only on the first run. On a rerun (`update`), the Node belongs to this machine.
+  # Delete any old Node with this name. Skip this when Pulumi reruns the script with the argument `update`: by then,
+  # this machine may have registered its own Node.
   [[ ${1:-} == update ]] || clear_earlier_machine
   if [[ $HAS_ETCD == true ]]; then
     clear_predecessors

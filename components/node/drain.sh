@@ -42,7 +42,7 @@ cordon_if_pool_has_room() {
 }
 
 # Whether fewer than maxUnavailable nodes of the pool are drained for this upgrade. Nodes drained for other reasons are
-# not counted, since that could cause a deadlock.
+# not counted, because waiting for them could block the upgrade forever.
 pool_has_room() {
   local record room places names nodes away
   record=$(kubectl --namespace kube-system get configmap pulumi-kubeadm --output "jsonpath={.data.maxUnavailable-$POOL}/{.data.places}/{.data.names}") || return 1

@@ -2,19 +2,19 @@ import type { Revision } from "./revisions";
 
 /** A worker's entry in the ConfigMap that records the progress of rollouts. */
 export interface WorkerRecord extends Revision {
-    /** Identifies the worker's run of `kubeadm join`, to detect records left by an earlier node of the same name. */
+    /** An ID for the worker's `kubeadm join`. An entry with another ID belongs to an earlier node of the same name. */
     readonly join: string;
 }
 
 /**
- * Stored in the rollout ConfigMap instead of a worker's checksum when a rollout that will change the worker starts. It
- * matches no real checksum. So if the rollout is interrupted, the next one updates the worker, even if the user has
- * reverted the configuration.
+ * Marks a worker that is waiting to be updated. When a rollout starts, it overwrites the worker's configuration
+ * checksum in the ConfigMap with this value. If the rollout is interrupted, the next one sees a checksum mismatch and
+ * updates the worker, even if the user has reverted the configuration.
  */
 export const pending = "pending";
 /**
- * Replaces `pending` just before the worker is drained and reconfigured. If a later rollout finds this value, it
- * updates that worker first, because the worker may still be drained or only partly reconfigured.
+ * Marks a worker whose update has begun. It replaces `pending` in the ConfigMap. If the rollout is interrupted, the
+ * next one starts with this worker, which may still be drained or only partly reconfigured.
  */
 export const disrupted = "disrupted";
 

@@ -204,8 +204,8 @@ export function problemsIn(error: unknown): readonly string[] {
 }
 
 /**
- * Parses a map, and rejects keys that are not in `known`. `subject` introduces the list of valid keys in the error, for
- * example "the valid fields are".
+ * Parses a map, and rejects keys that are not in `known`. The error prints `subject`, such as "the valid fields are",
+ * followed by the known keys.
  */
 export function mapWith(subject: string, known: readonly string[], value: Json): Readonly<Record<string, Json>> {
     const map = anyMap(value);

@@ -45,7 +45,7 @@ export class GatewayCluster {
         }
     }
 
-    /** The cluster's CoreDNS image, which is known to be available to the nodes. Empty if there is none. */
+    /** The image of the CoreDNS Deployment, or "". The suite reuses it, because the nodes can already run it. */
     corednsImage(): Promise<string> {
         return this.get(
             "jsonpath={.spec.template.spec.containers[0].image}",

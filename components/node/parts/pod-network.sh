@@ -23,8 +23,8 @@ check_kernel_for_kube_proxy() {
   esac
 }
 
-# Warns if pods would get a loopback DNS resolver. That does not happen with systemd-resolved, because kubeadm then
-# gives the kubelet the upstream resolvers.
+# Warns if the kubelet's resolv.conf lists a loopback nameserver, which makes CoreDNS forward queries to itself.
+# systemd-resolved is fine: kubeadm detects it and points the kubelet at a file with the upstream nameservers.
 warn_of_loopback_resolver() {
   local file=${RESOLV_CONF:-/etc/resolv.conf} own
   own=$(awk '$1 == "nameserver" && $2 ~ /^(127\.|::1$)/ {print $2; exit}' "$file" 2>/dev/null) || true

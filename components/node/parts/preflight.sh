@@ -6,12 +6,12 @@ preflight() {
   check_system
   check_cgroup
   check_clock "$CA_CERTIFICATE"
-  # Run check_pod_network if it is defined. Auto scaling instances omit it, to fit EC2's size limit for user data.
+  # This function is left out of the script for EC2 Auto Scaling instances, to fit the size limit for user data.
   ! declare -F check_pod_network >/dev/null || check_pod_network
   if ! is_node; then
     check_resources
     check_ports
-    # Run this check if it is defined. Auto scaling instances omit it, because they never have old CNI files.
+    # This function is left out of the script for EC2 Auto Scaling instances, which never have leftover CNI files.
     ! declare -F check_other_pod_networks >/dev/null || check_other_pod_networks
   fi
   check_endpoint
@@ -53,7 +53,8 @@ check_resources() {
 check_ports() {
   local port ports=(10250) taken
   if [[ -e /etc/kubernetes/manifests && -n $(ls /etc/kubernetes/manifests) ]]; then
-    # An interrupted init or join left static pods that hold the ports. The next attempt removes them.
+    # Skip the check: static pods from an interrupted `kubeadm init` or `kubeadm join` may hold the ports. They are
+    # removed before kubeadm runs again.
     return
   fi
   if [[ $ROLE == control-plane ]]; then

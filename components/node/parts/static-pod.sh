@@ -7,8 +7,8 @@ wait_until_stopped() {
     "kill its container by hand, or reboot the machine"
 }
 
-# Gives the kubelet time to notice that the pods have stopped; it polls once a second. A pod that is recreated sooner
-# takes 10 to 15 s longer to start.
+# Waits for the kubelet, which polls once a second, to notice that the static pods have stopped. Without this pause,
+# starting them again takes 10 to 15 s longer.
 let_kubelet_forget() {
   sleep 1.3
 }

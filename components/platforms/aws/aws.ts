@@ -14,7 +14,7 @@ export const aws: PlatformDefinition = {
     clears: false,
     autoscales: true,
     hasRolesOfAws: true,
-    // Node names end in "-i" and the last five characters of the instance id.
+    // The length of a suffix such as "-i3f9ab": "-i" plus the last five characters of the EC2 instance ID.
     nodeNameSuffix: 7,
     defaults: {},
     rules: awsRules,
