@@ -1,7 +1,4 @@
-/*
- * Pins the manifests and images of the optional addons. offline/build-addon.sh adds them to an offline mirror, under
- * the same paths and image names.
- */
+/* Pins the manifests and images of the optional addons. offline/build-addon.sh copies them to an offline mirror. */
 
 /** A file that is downloaded from `https://<path>`, or from `<mirror>/<path>`. */
 export interface PinnedFile {

@@ -11,13 +11,16 @@ export interface Rule {
     /** What the policy requires, and why. */
     readonly description: string;
     readonly enforcementLevel: "mandatory" | "advisory";
-    /** True if the rule checks API server settings. Such a rule also runs on each KubeadmCluster's outputs. */
+    /**
+     * Whether the rule checks API server settings. These come from kubeadm's ClusterConfiguration or, while that is
+     * unknown in a preview, from the KubeadmCluster's `apiServer` output.
+     */
     readonly checksApiServer?: boolean;
     /** Lists a resource's violations, each with its fix. Empty if the resource complies. */
     readonly problems: (resource: Resource, settings: Settings) => readonly string[];
 }
 
-/** A rule's parameters, other than its enforcement level. */
+/** The current time and the policy configuration, which are passed to each rule. */
 export interface Settings {
     readonly now: Date;
     /** Start warning this many days before the cluster's Kubernetes version reaches end of life. */

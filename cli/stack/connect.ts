@@ -5,8 +5,8 @@ import { isOnPath, useInstalledPulumi } from "./pulumiHome";
 import type { Stack } from "./stack";
 
 /**
- * Sets up PATH and the backend so that Pulumi can read an existing stack. Installs nothing. In a user's own Pulumi
- * project, it only checks that `pulumi` is on PATH.
+ * Sets up PATH and the state backend so that Pulumi can read an existing stack. Installs nothing. If the stack belongs
+ * to a user's program that imports KubeadmCluster, this only checks that `pulumi` is on PATH.
  */
 export function connect(stack: Stack): void {
     if (!stack.isProgram) {

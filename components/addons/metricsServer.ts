@@ -17,9 +17,9 @@ export interface MetricsServerArgs extends Omit<AddonArgs, "manifest">, MetricsS
 }
 
 /**
- * metrics-server, which serves `kubectl top` and HorizontalPodAutoscalers. In a new cluster it starts while the nodes
- * join. Its APIService is registered only once it has metrics, because clients would otherwise discover an unavailable
- * API.
+ * Installs metrics-server, which `kubectl top` and HorizontalPodAutoscalers need. In a new cluster, it starts while the
+ * nodes are still joining. The APIService is registered later, once metrics are available, so that API discovery does
+ * not fail in the meantime.
  */
 export class MetricsServer extends pulumi.ComponentResource {
     readonly applied: RemoteScript;

@@ -42,7 +42,7 @@ export const localPathRelease: ManifestRelease = {
     overrides: [
         // Use `local` volumes: on a replaced machine they fail to mount, whereas hostPath volumes silently start empty.
         set("StorageClass", storageClass, ["metadata", "annotations", "defaultVolumeType"], "local"),
-        // The helper pods mount a hostPath volume, which requires the privileged Pod Security level.
+        // local-path-provisioner starts pods with hostPath mounts, which need the privileged Pod Security level.
         set(
             "Namespace",
             "local-path-storage",

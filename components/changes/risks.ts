@@ -162,9 +162,9 @@ function apiServiceRisk({ metadata: { name }, status: { conditions = [] } }: Api
 }
 
 /**
- * Finds APIs that are in use but will be removed in the next minor version. These findings never block an upgrade,
- * because apiserver_requested_deprecated_apis also counts requests from Kubernetes' own controllers, and is reset only
- * when the API server restarts.
+ * Finds APIs that are in use but will be removed in the next minor version, using the metric
+ * apiserver_requested_deprecated_apis. The findings never block an upgrade, because they can be false alarms: the
+ * metric covers all requests since the API server started, even those from Kubernetes' own controllers.
  */
 function removedApis(metrics: string, version: string): Risk[] {
     const next = minorOf(version).replace(/\d+$/, (minor) => String(Number(minor) + 1));

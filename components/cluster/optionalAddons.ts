@@ -10,15 +10,16 @@ import type { PhaseArgs } from "./clusterArgs";
 
 /**
  * Declares the optional addons, which are installed after all nodes (`members`) have joined. The user's charts and
- * manifests are installed in order, but in parallel with the built-in addons, because either may need the other: a
- * chart may need a local-path volume, and local-path may need a CNI chart.
+ * manifests are installed one after another. By default they wait for no built-in addon except gateway-api, because the
+ * built-in addons may need one of them, such as a CNI chart.
+ * The built-in addons do not wait for them either, because a chart may need a local-path volume.
  */
 export function optionalAddons(args: PhaseArgs, members: readonly pulumi.Resource[]): void {
     const { config, context, userReleases = [], existingResources, prefix = "" } = args;
     const builtIns = builtInAddons(config);
     const names = [...builtIns, ...userReleases.map(({ name }) => name)];
     const group = `${args.name}-addons`;
-    // If the Addons component already exists, keep it even with no addons configured: it must uninstall removed addons.
+    // If the stack had addons before, continue even if it has none now, so that the prune step uninstalls them.
     if (names.length === 0 && existingResources?.has(group) !== true) {
         return;
     }
@@ -65,8 +66,8 @@ function builtInRelease(name: BuiltInAddon, { config, platform }: PhaseArgs): Re
                 address,
                 replicas = Math.min(2, ingressCapacity(config)),
             } = config.traefik ?? traefik({});
-            // A terminating Traefik pod must keep serving until the load balancer notices. HAProxy checks every second;
-            // other load balancers take longer.
+            // A terminating Traefik pod must keep serving until the load balancer's health check takes it out of
+            // rotation. This stack's HAProxy checks every second. Other load balancers need more time.
             const drainSeconds = platform.loadBalancers.length > 0 ? 8 : 30;
             const settings = { image, flags, replicas, drainSeconds, hasGatewayApi: config.gatewayApi === true };
             return (

@@ -8,9 +8,8 @@ import { isMap } from "./values";
 export const componentType = "pulumi-kubeadm:index:KubeadmCluster";
 
 /**
- * Finds a KubeadmCluster's saved outputs and child resources in the Pulumi state. Looks for its URN first. The URN
- * changes when the component is renamed or gets a new parent, so the fallback is a cluster that shares an SSH host key
- * with `hosts`.
+ * Finds a KubeadmCluster's saved outputs and child resources in the Pulumi state, by URN. If the URN is not there, the
+ * component may have been renamed or moved to a new parent. It is then found by the SSH host keys of its machines.
  */
 export function findInState(
     all: Resources,

@@ -172,8 +172,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 }
 
 /**
- * Builds the output `apiServer`: the API server's version and the names of its extra flags. The Pulumi policy pack
- * checks this output before the machines exist. It is omitted if an argument that it depends on is still unknown.
+ * Builds the output `apiServer`: the API server's version and the names of its extra flags. This lets the policy pack
+ * check them before the machines exist. Returns no output while any argument in `sources` is unknown.
  */
 function apiServerOutput(config: ClusterConfig, args: Readonly<Record<string, unknown>>): pulumi.Inputs {
     const sources = ["kubernetesVersion", "apiServerExtraArgs", "hardened", "encryptionKeyVersion"];
@@ -182,7 +182,10 @@ function apiServerOutput(config: ClusterConfig, args: Readonly<Record<string, un
         : { apiServer: { version: `v${config.kubernetesVersion}`, flags: Object.keys(config.apiServerExtraArgs) } };
 }
 
-/** Splits a host argument into one output per field. Programs in other languages may pass the whole host as one output. */
+/**
+ * Validates an entry of `hosts` and returns one output per field. The entry itself may be an output when the component
+ * is used from another language, such as Python.
+ */
 function hostInputs(name: string, host: KubeadmHost | undefined): HostInputs {
     // The casts are safe: `hostsKeys.hosts.read` validates the host, and throws if it is invalid.
     const read = pulumi

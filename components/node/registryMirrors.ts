@@ -25,8 +25,8 @@ export function hostsToml(urls: readonly string[], cas: RegistryCas = {}): strin
 }
 
 /**
- * The registry mirror and CA variables for containerd.sh. A registry that is listed in `cas` but not in `mirrors` uses
- * the mirrors configured for `_default`.
+ * The variables for containerd.sh: the registry names, and the `hosts.toml` of each. A registry with a custom CA but no
+ * mirrors of its own gets the `_default` mirrors.
  */
 export function mirrorValues(mirrors: RegistryMirrors, cas: RegistryCas = {}): Readonly<Record<string, Value>> {
     const registries = Object.keys({ ...mirrors, ...cas });
@@ -39,9 +39,8 @@ export function mirrorValues(mirrors: RegistryMirrors, cas: RegistryCas = {}): R
 }
 
 /**
- * The `ca` line for a containerd `hosts.toml`. It names the `hosts.toml` of `host` as the CA file, because
- * `mirrorValues` embeds the PEM certificate there to avoid a second file. This works because containerd ignores the
- * text around a PEM block.
+ * The `ca` line that makes containerd trust the CA of `host`. The path is a `hosts.toml` on purpose: `mirrorValues`
+ * embeds the CA certificate in that file, and containerd ignores the text around a PEM block.
  */
 function caLine(host: string): string {
     return `ca = "/etc/containerd/certs.d/${host}/hosts.toml"`;

@@ -7,8 +7,8 @@ const certificateFile = "pki/kubelet.crt";
 const keyFile = "pki/kubelet.key";
 
 /**
- * The patch that points the kubelet at its serving certificate. kubeadm applies patches in name order, and `#` sorts
- * first, so the user's patches override this one.
+ * The kubeadm patch that points the kubelet at its serving certificate. kubeadm applies patches in file name order. The
+ * `#` in this name sorts it first, so that the user's patches can override it.
  */
 export const servingPatch: Readonly<Record<string, string>> = {
     "kubeletconfiguration#own+merge.json": JSON.stringify({

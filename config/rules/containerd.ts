@@ -24,8 +24,8 @@ const keys = [
 ];
 
 /**
- * The plugins that can be configured: those that `containerd config default` lists, plus the snapshotters that work
- * only if extra file system tools are installed.
+ * The plugin names that the user's TOML may contain: those in the output of `containerd config default`, plus the
+ * snapshotters that need extra file system tools.
  */
 const plugins = [
     "cri.v1.images",
@@ -80,7 +80,7 @@ const own: Readonly<Record<string, string>> = {
         "is set automatically to match the kubelet; leave it out",
 };
 
-/** The containerd settings that nodes depend on, by TOML path. The user may set them only to these same values. */
+/** The containerd settings that nodes require, by TOML path. The user's TOML may repeat them but not change them. */
 function requiredValues(version: string): Readonly<Record<string, unknown>> {
     const pause = findMinor(version)?.pauseImage;
     return {
@@ -139,7 +139,7 @@ function unknown(names: readonly string[], known: readonly string[], what: strin
         });
 }
 
-/** Lists the dotted path of each TOML value that differs from `required`, plus the paths of its parent tables. */
+/** Lists the paths in `table` whose values differ from `required`. If `a.b` differs, both `a` and `a.b` are listed. */
 function changedPaths(table: object, required: Readonly<Record<string, unknown>>, above = ""): string[] {
     return Object.entries(table).flatMap(([name, value]: [string, unknown]) => {
         const path = `${above}${name}`;

@@ -21,7 +21,10 @@ export function nodeSettings(config: ClusterConfig, name: string): Pick<Pool, "l
     };
 }
 
-/** The pool (or "etcd") that a name such as `gpu-3` refers to; undefined if the cluster has no such pool. */
+/**
+ * Extracts the pool from a machine name: `gpu-3` gives "gpu". Returns undefined if the cluster has no such pool.
+ * External etcd machines count as the pool "etcd".
+ */
 export function poolNameOf({ etcd, workerPools }: ClusterConfig, node: string): string | undefined {
     const pool = /^(.+)-\d+$/.exec(node)?.[1];
     const pools = ["control-plane", "worker", ...Object.keys(workerPools), ...(etcd === "external" ? ["etcd"] : [])];

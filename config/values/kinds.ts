@@ -26,7 +26,7 @@ const kinds = {
     listMap: { fits: mapsTo(isList), unlike: "is not a map of lists" },
 } satisfies Record<string, { fits: (value: Json) => boolean; unlike: string }>;
 
-/** The value type of a component's flag or configuration field. */
+/** The type of a flag or configuration field of a Kubernetes component, such as the kubelet. */
 export type Kind = keyof typeof kinds;
 
 /**

@@ -25,7 +25,7 @@ export const privateKey: Reader<string> = (value) => text(value).replace(/^\s+/,
  * valid.
  */
 export function userProblem(user: string, port = 22): string | undefined {
-    // Allow no shell metacharacters, because the name becomes part of ssh's ProxyCommand.
+    // Reject shell metacharacters, because the user name becomes part of ssh's ProxyCommand.
     if (!/^\w[\w.@-]{0,255}$/.test(user)) {
         return `${quoted(user)} is not a valid user name; use a name such as admin`;
     }

@@ -1,6 +1,6 @@
 /**
- * Lists the E2E_* variables that are set to run fewer tests than the default. A scenario that passes with such a
- * setting still counts as untested for a release.
+ * Lists the E2E_* environment variables whose values shorten an e2e scenario. A release needs a full run of each
+ * scenario, so a shortened run does not count.
  */
 export function reducedCoverage({ E2E_KILLS = "2", E2E_YEARS = "1" }: NodeJS.ProcessEnv): { reducedBy?: string } {
     const options = [

@@ -16,7 +16,7 @@ export interface StackFile {
     readonly config?: ClusterConfig;
 }
 
-/** Validates a stack file's values, in the form in which Pulumi passes them to the program. */
+/** Parses and validates the config in `saved`, which is the text of Pulumi.<stack>.yaml. */
 export function readStackFile(stack: string, saved: string): StackFile {
     const text = withUnixLineEnds(saved);
     let file: unknown;
@@ -69,7 +69,7 @@ function ownEntries(file: unknown): [string, unknown][] {
     });
 }
 
-/** Parses YAML with Pulumi's rules for numbers. A number that JavaScript would round stays a string of digits. */
+/** Parses YAML, reading numbers as Pulumi does. A number that would lose precision in JavaScript becomes a string. */
 function parseAsEngine(text: string): unknown {
     const document = parseDocument(text, { merge: true });
     // Allow multiple YAML documents. Pulumi reads only the first, and `misplacedKeys` reports keys in later ones.

@@ -26,7 +26,7 @@ export interface ReleaseAddonArgs {
      * because the user's own charts and manifests may also be managed by a GitOps tool.
      */
     readonly builtIn?: boolean;
-    /** The inputs that `pulumi preview` shows for this addon. @default the release's source and values */
+    /** What `pulumi preview` shows as this addon's inputs. @default a YAML description of the chart or manifests */
     readonly description?: pulumi.Inputs;
     readonly context: ReleaseContext;
     readonly dependsOn: readonly pulumi.Resource[];
@@ -71,8 +71,8 @@ export class ReleaseAddon extends pulumi.ComponentResource {
 }
 
 /**
- * Declares a Pulumi resource that calls `run` to install or remove charts and manifests. It runs again when `revision`
- * changes, and after an etcd restore.
+ * Declares a Pulumi resource that installs or removes addons by calling the `run` callback during `pulumi up`. The
+ * callback is called again when `revision` changes, and after an etcd restore.
  */
 export function releaseStep(
     name: string,

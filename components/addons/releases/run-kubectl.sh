@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs one kubectl command for a chart or manifest, with INPUT on stdin.
-# If SAVES_EDIT is true, the output is saved as a backup of manually edited objects instead of being printed.
+# If SAVES_EDIT is true, the output is saved instead of printed. This is how manually edited objects are backed up.
 : "${ARGUMENTS[@]:?}" "${INPUT?}" "${SAVES_EDIT:?}"
 
 main() {

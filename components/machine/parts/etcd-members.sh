@@ -7,11 +7,11 @@ member_id() {
 }
 
 # remove_member PEER_URL [alive]: removes the member with this peer URL, if there is one. Retries, because etcd refuses
-# a removal within 5 s after another member has connected. Pass `alive` if the member is still running: each attempt
-# then first moves leadership to another member, in case this one was re-elected.
+# removals for 5 s after a member connects.
+# Pass `alive` if the member is still running. It may be the leader, so each attempt first moves leadership away.
 remove_member() {
   wait_for 60 "etcd's member list" member_id "$1" || return 1
-  # Return if there is no such member. Match the ID's format, because the output may also contain warnings.
+  # Return if there is no such member. $LAST_SEEN holds member_id's output and any warnings, so look for a hex ID.
   grep --quiet --line-regexp --extended-regexp '[0-9a-f]+' <<<"$LAST_SEEN" || return 0
   phase "removing the etcd member"
   wait_for 60 "etcd to remove the member" try_remove_member "$1" "${2:-}"
@@ -31,8 +31,8 @@ quorum_survives_removal() {
   all_others_vote "$1" || is_down_while_majority_is_healthy
 }
 
-# Whether the etcd member at $ADDRESS is down while a majority of the other voters is healthy. Removing it is then safe,
-# even if a second member is down too.
+# Whether the etcd member at $ADDRESS is down and a majority of the other voting members is healthy. That majority keeps
+# the quorum after the member is removed.
 is_down_while_majority_is_healthy() {
   local others healthy
   ! are_healthy "https://$ADDRESS:2379" >/dev/null 2>&1 || return 1
@@ -41,9 +41,10 @@ is_down_while_majority_is_healthy() {
   ((2 * healthy > $(wc -l <<<"$others")))
 }
 
-# all_others_vote COUNT: whether etcd has at least COUNT members, and all except the one at $ADDRESS are healthy voters.
-# False if there is no other member. Always true if $ADDRESS is a learner or not a member, because removing it then
-# cannot affect the quorum.
+# all_others_vote COUNT: whether the etcd member at $ADDRESS can be removed safely. This requires that:
+# - etcd has at least COUNT members, and more than one;
+# - all other members are healthy voting members.
+# If $ADDRESS is a learner or not a member, it has no vote, so the check always passes.
 all_others_vote() {
   local members is_learner endpoints
   members=$(etcdctl member list) || return 1

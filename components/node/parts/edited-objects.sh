@@ -10,8 +10,9 @@ save_edited_objects() {
   done
 }
 
-# edited_objects KIND/NAME KIND/NAME...: prints the objects with fields that kubeadm did not write. Ignores changes made
-# by `kubectl rollout`. Also ignores replicas and trafficDistribution, because an update preserves those fields.
+# edited_objects KIND/NAME KIND/NAME...: prints the objects that were edited manually, according to their managedFields.
+# `kubectl rollout` does not count as an edit. Nor does a change to replicas or trafficDistribution, because those
+# fields survive an update.
 edited_objects() {
   in_kube_system get "$@" --ignore-not-found --show-managed-fields --output \
     'jsonpath={range .items[*]}{.kind}/{.metadata.name}{"\n"}{range .metadata.managedFields[*]} {.manager} {.fieldsV1.f:data}{.fieldsV1.f:spec}{.fieldsV1.f:rules}{.fieldsV1.f:subjects}{"\n"}{end}{end}' |
@@ -19,9 +20,9 @@ edited_objects() {
       NF > 1 && $1 !~ /^(kubeadm|kubectl-rollout)$/ && $2 !~ /^."f:(replicas|trafficDistribution)":...$/ && !seen[object]++ { print object }'
 }
 
-# Backs up an edited Corefile, because kubeadm may overwrite it. For example, kubeadm treats a Corefile as the default
-# if only the upstream DNS server differs. The backup is stored in an annotation, so that any control plane can restore
-# it after an interruption.
+# Backs up a manually edited Corefile. kubeadm overlooks some edits, such as a changed upstream DNS server, and
+# overwrites them. The backup is stored in an annotation, so that any control plane can restore it after an
+# interruption.
 save_corefile() {
   local edited data
   edited=$(edited_objects configmap/coredns deployment/coredns)

@@ -25,12 +25,11 @@ remove_node() {
     drain_node leaving
     release_volumes
   fi
-  # Create a join token that lasts a week, so that the machine can rejoin if this removal is interrupted and the user
-  # then keeps the node. A completed removal deletes the token. The token's description, "leaving", tells other control
-  # planes that no join is in progress.
+  # Create a one-week join token, so that the machine can rejoin if this removal is interrupted and the user keeps the
+  # node. The description starts with "leaving", so that the token is not mistaken for a join in progress.
   TOKEN_MINUTES=10080 mint_token "$TOKEN_ID" "$TOKEN_SECRET" "leaving $NODE"
-  # Delete the Node before the etcd member, in case this script is interrupted. join.sh rejoins a machine only if its
-  # Node is missing, so it would not repair one that had lost only its etcd member.
+  # Delete the Node before the etcd member, so that an interruption between the two can be repaired: join.sh rejoins a
+  # machine only if its Node is missing.
   phase "deleting the node"
   kubectl delete node "$NODE" --ignore-not-found >/dev/null
   [[ $POOL != control-plane ]] || delete_mirror_pods "$NODE"
@@ -111,8 +110,8 @@ quorum_survives() {
   quorum_survives_removal "$declared" && api_servers_suffice $((declared - 1))
 }
 
-# api_servers_suffice NUMBER: whether this node's API server can be removed: it is not Ready anyway, or at least NUMBER
-# others are Ready. Checking etcd is not enough, since an API server can be down while etcd is healthy.
+# api_servers_suffice NUMBER: succeeds if at least NUMBER other API servers are Ready, or if this node's API server is
+# already down. This is separate from the etcd check, since an API server can be down while etcd is healthy.
 api_servers_suffice() {
   local pods others
   pods=$(kubectl --namespace kube-system get pods --selector component=kube-apiserver,tier=control-plane \

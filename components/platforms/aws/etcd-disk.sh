@@ -28,7 +28,7 @@ empty_disk() {
   local disk rows seen
   seen=$(lsblk --nodeps --noheadings --paths --output NAME,TYPE,MODEL)
   while read -r disk; do
-    # A disk in use has extra rows for its partitions, or a file system type after its name.
+    # For an empty disk, lsblk prints only the disk's name: no partitions and no file system type.
     rows=$(lsblk --noheadings --paths --output NAME,FSTYPE "$disk" | tr -d ' ')
     if [[ $rows == "$disk" ]]; then
       echo "$disk"

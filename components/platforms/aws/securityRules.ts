@@ -35,7 +35,7 @@ export interface RuleArgs {
     readonly isPublic: boolean;
     /** The security group id or CIDR of an existing bastion. Not set if the stack creates the bastion. */
     readonly bastion?: string;
-    /** Undefined if ingress is off. */
+    /** The settings of the ingress load balancer; undefined if ingress is disabled. */
     readonly ingress?: AwsIngressSpec | undefined;
 }
 
@@ -129,8 +129,8 @@ export function rulesOf(args: RuleArgs): Rule[] {
             reason: from === "worker" ? "pods call whom they call" : "packages, software and images",
         })),
     ];
-    // A user-provided bastion has no security group in this stack. Of the rules that involve such a bastion, keep only
-    // those for traffic from the bastion to the cluster.
+    // Drop the rules for security groups that this stack does not create. The exception is traffic from a user-provided
+    // bastion to the cluster, which must still be allowed.
     const mayCome = (from: Side, to: Side): boolean => exists(groups, from) || (from === "bastion" && to !== "anybody");
     return all.filter(({ from, to }) => mayCome(from, to) && exists(groups, to));
 }
@@ -142,8 +142,8 @@ export function ingressGroup({ isPublic }: AwsIngressSpec): Group {
 
 function ingressRules(spec: AwsIngressSpec, bastion: string | undefined): Rule[] {
     const balancer = ingressGroup(spec);
-    // Allow the bastion and the nodes by security group only if the load balancer is internal. They reach an
-    // internet-facing one from public IPs, which such a rule does not match.
+    // The security groups that may connect to an internal load balancer. An internet-facing one gets no such rules:
+    // machines connect to it from public IPs, which a source security group does not match.
     const insiders: readonly Group[] = spec.isPublic ? [] : ["bastion", ...nodes];
     // If the load balancer is internal, skip the bastion's CIDR: `insiders` already creates a rule for the bastion, and
     // AWS rejects duplicate rules.

@@ -40,8 +40,8 @@ export interface HostSpec extends HostInputs {
     /** How many times this machine has been replaced through the config key `replace`. */
     readonly generation: number;
     /**
-     * The machine's id, built from its `hostKey` and `identity` settings when it was first added to the cluster. The id
-     * stays the same if the host key changes later. @default the current host key
+     * The `hostKey` and `identity` settings that the machine had when it was added to the cluster. They identify the
+     * machine, so that rotating its host key does not replace it. @default the current host key
      */
     readonly claimedAs?: string | undefined;
     /**
@@ -75,16 +75,13 @@ export interface HostsPlatformArgs {
     readonly overAdmin: boolean;
     /** Identifies the last etcd restore; empty if there was none. */
     readonly origin: string;
-    /**
-     * A placeholder resource that represents the data in etcd. The machines depend on it, and restoring an etcd
-     * snapshot replaces it.
-     */
+    /** A placeholder resource that is replaced when an etcd snapshot is restored. All machines depend on it. */
     readonly data: pulumi.Resource;
     /** Prefix for the machines' resource names. @default none */
     readonly prefix?: string;
 }
 
-/** The Pulumi inputs that the `KubeadmCluster` component passes instead of plain config values. */
+/** Settings from the `KubeadmCluster` component. Unlike config values, they may be unknown during a preview. */
 export interface ComponentHostInputs {
     readonly hosts: Readonly<Record<string, HostInputs>>;
     readonly hostsKey: pulumi.Input<string> | undefined;
@@ -193,14 +190,14 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
         const over = args.overAdmin ? this.admin : undefined;
         const second = args.secondLoadBalancer === undefined ? [] : [machine(args.secondLoadBalancer, over)];
         this.loadBalancers = args.admin.role === "load-balancer" ? [this.admin, ...second] : [];
-        // In a running cluster, make the nodes depend on `admin`, the machine that runs kubectl. If one update replaces
-        // both `admin` and a node, `admin` is reset first. Otherwise the reset could remove kubectl in the middle of
-        // draining the node.
+        // In a running cluster, make the nodes depend on `admin`, the machine that runs kubectl. Otherwise an update
+        // that replaces both could wipe `admin` while it is draining a node.
         const after = args.isRunning ? [this.admin.resource] : [];
         this.machines = args.nodes.map((spec) => machine(spec, over, after));
         const shares = args.admin.adoption === "observe" ? [] : this.shareAddress(args);
-        // Nodes normally wait for keepalived before they join. The exception is a running cluster with keepalived on
-        // its control planes, where waiting would deadlock the replacement of a control plane.
+        // Nodes wait for keepalived before they join, unless it runs on the control planes of an existing cluster. That
+        // could deadlock: a control plane is replaced only after the new nodes have joined, and they would be waiting
+        // for keepalived on its replacement.
         this.movingEndpoint = this.loadBalancers.length > 0 || !args.isRunning ? shares : [];
         this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
         this.knownHosts = knownHosts([this.admin, ...second, ...this.machines]);
@@ -320,8 +317,8 @@ class HostMachine extends pulumi.ComponentResource {
 }
 
 /**
- * The Pulumi inputs, besides the address and host key, that reset the machine when they change. `generation` counts the
- * replacements requested with the config key `replace`, and `restore` is the id of the last etcd restore.
+ * Extra triggers that wipe the machine and set it up again. `generation` changes when the user requests this with the
+ * config key `replace`. `restore` changes when an etcd snapshot is restored.
  */
 function replacementInputs({ generation }: HostSpec, origin: string): Readonly<Record<string, number | string>> {
     return {
