@@ -5,8 +5,8 @@
 export const documentType = "kubeadm:index:Document";
 
 /**
- * The YAML documents that several nodes share. Each document is stored as an input of a separate Pulumi component:
- * `name` names the component, and `key` names the input. Every document applies to control planes.
+ * The YAML documents that configure all control planes and, with `appliesToWorkers`, all workers too. Each document is
+ * stored in its own Pulumi component, named after `name`, as the input `key`.
  */
 export const sharedDocuments = [
     { key: "clusterConfiguration", name: "cluster-configuration", appliesToWorkers: false },

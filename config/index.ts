@@ -128,9 +128,10 @@ function plainTextSecrets(prefix: string, texts: Readonly<Record<string, string>
 }
 
 /**
- * Parses and validates raw config values. An empty string or map selects the key's default. `plainTextKeys` lists the
- * secrets that the user forgot to encrypt. `typed` holds the text of Pulumi.STACK.yaml and the project name. `subject`
- * names the source of the values in error messages.
+ * Parses and validates raw config values. A key set to an empty string or map gets its default.
+ * - `plainTextKeys`: the secrets that the user forgot to encrypt.
+ * - `typed`: the raw text of Pulumi.STACK.yaml and the project name, used to detect mistakes such as wrong indentation.
+ * - `subject`: where the values came from, for error messages.
  */
 export function parseConfig(
     platforms: Platforms,
@@ -161,8 +162,8 @@ export function parseConfig(
 }
 
 /**
- * Runs a validation rule and tracks which config keys it reads. `unread` lists the keys that failed to parse and fell
- * back to their defaults. If the rule reads one of them, its errors are dropped: they are not about the user's value.
+ * Runs a validation rule and returns its errors. Returns none if the rule used a key that failed to parse (listed in
+ * `unread`), because the rule then saw that key's default instead of the user's value.
  */
 function runRule(rule: Rule, config: ClusterConfig, platform: PlatformTraits, unread: readonly string[]): string[] {
     const accessed = new Set<string | symbol>();

@@ -23,8 +23,8 @@ interface KeyBase {
      */
     readonly fixed?: string;
     /**
-     * What happens on running nodes when the value changes, such as a kubelet restart. Use `{}` if
-     * `components/changes/changeEffects.ts` computes the effect. Omit it if the key is not applied to running nodes.
+     * How a change to this key affects running nodes, such as by restarting the kubelet. Omit this field if the key
+     * does not affect running nodes. Set it to `{}` if `components/changes/changeEffects.ts` computes the effect.
      */
     readonly setting?: SettingEffect;
 }

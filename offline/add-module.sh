@@ -13,7 +13,7 @@ main() {
   cp --recursive "$(closest_module)" "$work/module"
   cd "$work/module"
   "require_$name"
-  # -e ignores errors, because the tests of dependencies may import modules that the Go proxy does not serve.
+  # Ignore errors (-e), because the tests of dependencies may import modules that the Go proxy does not serve.
   go mod tidy -e
   mv "$work/module" "$modules/$name-$version"
   echo "$name-$version" >>"$here/unaligned.txt"

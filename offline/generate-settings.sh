@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Regenerates config/tables/generated for the given Kubernetes versions, and records which settings the real components
-# accept, for the tests in test/config/upstream. Defaults to the newest version of each minor in modules/.
+# Regenerates config/tables/generated, the tables of valid Kubernetes and etcd settings.
+# Also records which settings the real components accept, for the tests in test/config/upstream.
+# The arguments are Kubernetes versions. The default is the newest version of each minor release in modules/.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
 
-# generate VERSION: builds and runs the table generators for one Kubernetes version. Their Go sources are kept in
-# settings/, because adding a file to a Go module in modules/ would change that module's cache key and force a rebuild.
+# generate VERSION: builds and runs the Go programs that generate the tables for one Kubernetes version. Their sources
+# are outside modules/, because any change to a module there invalidates its cached binaries.
 generate() {
   local version=$1 programs=$CACHE/offline/settings/$1 minor etcd
   minor=$(cut -d . -f 1,2 <<<"$version")

@@ -13,8 +13,9 @@ interface Note {
 }
 
 /**
- * Posts a review to the merge request of the running GitLab job. A review begins with a hidden HTML marker, and
- * replaces an earlier comment with the same marker. Text before the marker, such as npm's output, is dropped.
+ * Posts the output of `review --markdown` as a comment on the current GitLab job's merge request. The review starts
+ * with a hidden HTML marker; any text before it, such as npm's output, is dropped. If a comment with the same marker
+ * exists, it is updated instead.
  */
 export async function postToGitLab(markdown: string): Promise<void> {
     const mergeRequest = {

@@ -20,7 +20,7 @@ export interface Review {
     readonly documents: readonly DocumentChange[];
     /** One entry per changed resource, such as "create worker-1-join". Used to compare with a saved review. */
     readonly steps: readonly string[];
-    /** A checksum of each resource's change, by resource name. Empty if `--save-plan` produced no plan. */
+    /** A checksum of each resource's planned change, by resource name. Empty if the preview saved no update plan. */
     readonly checksums: Readonly<Record<string, string>>;
 }
 
@@ -104,7 +104,7 @@ function adviceOf({ diagnostics }: ClusterPreview, cluster: string | undefined):
     );
 }
 
-/** Warns that the update also changes something outside the reviewed cluster. */
+/** Warns if `pulumi up` would change resources that the review omits because `--cluster` limits it to one cluster. */
 function omissionWarning({ components, otherSteps }: SplitPreview, only: string): string[] {
     const omitted = [
         ...components

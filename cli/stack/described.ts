@@ -8,7 +8,7 @@ import { loginArguments, type SshTarget } from "./ssh";
 export interface DescribedMachine extends SshTarget {
     /** The machine's name. For a node, this is the name that Kubernetes and etcd use. */
     readonly name: string;
-    /** The machine's name in the configuration, if it differs from `name`. */
+    /** The machine's name in the stack configuration. Set only if its Kubernetes Node has a different name. */
     readonly machineName?: string;
     readonly role: Role;
     /** The desired Kubernetes version; absent if the machine is not a node. */
@@ -27,9 +27,7 @@ export interface Described {
     readonly hasFlannel: boolean;
     /** The names of the machines that run an etcd member. */
     readonly etcdMembers: readonly string[];
-    /**
-     * Present if each machine should have an ownership file, which marks it as used by this cluster (platform `hosts`).
-     */
+    /** True on platform `hosts`, where each machine should have a file that records which cluster owns it. */
     readonly claimsMachines?: true;
     /**
      * Present with `adoption: observe`: the stack has imported an existing cluster, but has not reconfigured its nodes.

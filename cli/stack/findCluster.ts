@@ -25,7 +25,9 @@ export async function findCluster(stack: Stack): Promise<Cluster> {
     return parseCluster(outputs, component);
 }
 
-/** Reads the stack outputs. If `adminOutputs: false` hides the credentials, reads the full Pulumi state as well. */
+/**
+ * Reads the stack outputs. With `adminOutputs: false` they omit the credentials, which are then read from the state.
+ */
 async function programOutputs(stack: Stack): Promise<ClusterOutputs> {
     const outputs = parseJson(
         await pulumiOutput(stack, ["stack", "output", "--json", "--show-secrets"]),
@@ -50,8 +52,8 @@ export async function findClusterResources(stack: Stack): Promise<{ cluster: Clu
     const all = resourcesInExport(await pulumiOutput(stack, ["stack", "export", "--show-secrets"]));
     const ofStack = { component: undefined, outputs: all.find(({ type }) => type === stackType)?.outputs ?? {} };
     const { outputs, component } = chooseCluster(stack.isProgram ? [ofStack] : clustersIn(all), stack);
-    // Collect the cluster's component (or stack) and all its descendants. One pass is enough, because the Pulumi state
-    // lists each resource after its parent.
+    // Collect the resource that holds the cluster's outputs (a KubeadmCluster or the root stack) and its descendants.
+    // One pass is enough, because the Pulumi state lists each resource after its parent.
     const urns = new Set<string>();
     for (const { urn, parent = "", outputs: own } of all) {
         if (own === outputs || urns.has(parent)) {
@@ -62,8 +64,9 @@ export async function findClusterResources(stack: Stack): Promise<{ cluster: Clu
 }
 
 /**
- * Parses the resources from `pulumi stack export`, except those pending deletion. With `adminOutputs: false`, the admin
- * credentials are stored in a HiddenOutputs component; this function adds them to the stack's outputs.
+ * Parses the resources from `pulumi stack export`, except those pending deletion. The setting `adminOutputs: false`
+ * moves the admin credentials from the stack outputs to a HiddenOutputs component. In the result they are stack outputs
+ * again.
  */
 function resourcesInExport(text: string): ExportedResource[] {
     const { deployment } = parseJson(text) as { deployment?: { resources?: readonly ExportedResource[] } | null };
@@ -77,14 +80,14 @@ function resourcesInExport(text: string): ExportedResource[] {
 function clustersIn(resources: readonly ExportedResource[]): Candidate[] {
     const components = resources.filter(({ type }) => type === componentType);
     if (components.length === 0) {
-        // The stack has no KubeadmCluster component. It may belong to a renamed fork of this project, so look for the
-        // cluster in the stack outputs.
+        // Fall back to the stack outputs. When this project (or a renamed fork) runs as a standalone Pulumi program, it
+        // exports the cluster there and has no KubeadmCluster component.
         const outputs = resources.find(({ type }) => type === stackType)?.outputs;
         return outputs?.facts && outputs.sshCommands ? [{ component: undefined, outputs }] : [];
     }
     const nameOf = (urn: string): string => urn.split("::").slice(3).join("::");
     return components.map(({ urn, outputs = {} }) => {
-        // Components with different parents may have the same name.
+        // Components with different parents may have the same name. Append a hash of the URN to tell them apart.
         const isUnique = components.filter((other) => nameOf(other.urn) === nameOf(urn)).length === 1;
         const suffix = isUnique ? "" : `-${createHash("sha256").update(urn).digest("hex").slice(0, 6)}`;
         return { component: `${nameOf(urn)}${suffix}`, outputs };

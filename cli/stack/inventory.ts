@@ -16,13 +16,13 @@ export interface Inventory {
     readonly sysctls: Readonly<Record<string, string | number>>;
     /** The stack's revision number: a counter that increases with each `pulumi up` that changes the configuration. */
     readonly serial: number;
-    /** Returns the URN of a Pulumi Command. `step` is its resource name, minus the cluster or component prefix. */
+    /** Looks up the URN of a Command resource by its short name, such as "dns" for the resource "CLUSTER-dns". */
     readonly urnOf: (step: string) => string | undefined;
 }
 
 /**
- * Lists the objects and node settings that the cluster should have. Reads them from the inputs of the components in the
- * Pulumi state, because every version of pulumi-kubeadm saves those inputs.
+ * Lists the Kubernetes objects and node settings that the cluster should have. They are read from component inputs in
+ * the Pulumi state, so this also works for stacks deployed by older versions of pulumi-kubeadm.
  */
 export function inventoryOf(cluster: Cluster, resources: readonly ExportedResource[]): Inventory {
     const { prefix, facts, nodes } = cluster;
@@ -46,8 +46,8 @@ export function inventoryOf(cluster: Cluster, resources: readonly ExportedResour
             taints: [...(shared.taints ?? []), ...(own.taints ?? [])],
         };
     };
-    // Read the state's revision number from the `pulumi.Stash` resource that stores it. The copy in the stack output
-    // `facts` may be stale after an update that skipped some resources.
+    // Prefer the revision number in the `pulumi.Stash` resource to its copy in the stack outputs (`facts.serial`). An
+    // update that skips some resources may leave the copy out of date.
     const revision = byName("pulumi:index:Stash").get(`${facts.clusterName}-state-revision`)?.inputs?.["input"];
     const hasNodeDns = nodes.length > 1 || (facts.autoscalingPools ?? []).length > 0;
     const firstControlPlane = nodes.find(({ role }) => role === "control-plane")?.name ?? "";
@@ -84,8 +84,8 @@ function releaseObjects(step: string, outputs: object | undefined, isBuiltIn: bo
             ...objectOf(object as Manifest, step),
             path,
             manager: fieldManager,
-            // Do not report edits to a user's addon as drift. In built-in addons, allow edits only to Secrets and CRDs,
-            // because MetalLB writes its certificate into them.
+            // Edits count as drift only in built-in addons. Their Secrets and CRDs are exempt, because MetalLB writes
+            // its certificate into those at runtime.
             allowsEdits: !isBuiltIn || ["Secret", "CustomResourceDefinition"].includes(object.kind),
         }));
 }

@@ -53,8 +53,8 @@ function identityArguments({ keyFile }: Login): string[] {
 }
 
 /**
- * The ProxyCommand for a jump host. It repeats the ssh options, because it inherits none from the outer ssh. `folder`
- * is the path prefix for the key file and known_hosts, such as ".state/dev/".
+ * Builds the ProxyCommand for a jump host. It starts a second ssh process, which needs its own copy of the options.
+ * `folder` is the path prefix for the key file and known_hosts, such as ".state/dev/".
  */
 export function proxyCommand({ keyFile, destination }: Login, folder = ""): string {
     const key = keyFile === undefined ? "-o ForwardAgent=no" : `-i ${folder}${keyFile}`;
@@ -102,7 +102,7 @@ export async function runAsRoot(machine: SshTarget, job: Job): Promise<SshResult
 export async function outputOf(machine: SshTarget & { readonly name: string }, job: Job): Promise<string> {
     const { code, stdout, stderr } = await runAsRoot(machine, job);
     if (code !== 0) {
-        // Errors from the remote scripts mention `pulumi up`. Make them refer to the current CLI command instead.
+        // Pulumi runs the same scripts, so their errors tell the user to rerun `pulumi up`. Say "this command" instead.
         const message = stderr
             .replace(/^ +next up: .*\n/m, "")
             .replaceAll("`pulumi up`", "this command")

@@ -23,8 +23,8 @@ export async function rotationWarnings(
 }
 
 /**
- * Builds warnings from the output of read-key-users.sh. A pod or token Secret is reported if it predates the last
- * update of the CA bundle, which happened in the previous rotation phase.
+ * Warns about pods and token Secrets that may still depend on the old keys: those created before the previous rotation
+ * phase updated the CA bundle. `output` is the stdout of read-key-users.sh.
  */
 export function oldKeyUsers(phase: "sign" | "finish", output: string): string[] {
     const published = /^published (\S+)$/m.exec(output)?.[1];

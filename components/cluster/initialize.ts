@@ -55,8 +55,8 @@ export function initialize(args: PhaseArgs, removalMarker: pulumi.Resource): Ini
         etcd === undefined
             ? sendSnapshot(snapshotName, first.machine, args, { parent, dependsOn: first.prepared })
             : [];
-    // A new external etcd is fully configured before `kubeadm init`. An existing one is reconciled later, after the
-    // upgrade checks.
+    // In a new cluster, finish configuring external etcd now, before `kubeadm init`. In an existing cluster, etcd is
+    // updated later, once the pre-upgrade checks have passed.
     const newEtcd = exists ? [] : (etcd?.settle([]) ?? []);
     const ready = [...nodes.map(({ prepared }) => prepared), ...first.keys, ...sent, ...newEtcd];
     const record =
@@ -89,7 +89,7 @@ function workerPools(args: PhaseArgs): WorkerPool[] {
         });
 }
 
-/** Returns the saved record of when this machine was allowed to join. For a new machine, creates one dated `now`. */
+/** Returns the record of when `pulumi up` added this machine to the cluster. A new machine gets one dated `now`. */
 export function admissionOfMachine(
     machine: Machine,
     { admissions, now, keyVersion }: ClusterArgs,

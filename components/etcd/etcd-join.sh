@@ -27,7 +27,7 @@ main() {
   etcdctl put "pulumi-kubeadm/machines/$NODE" "$IDENTITY" >/dev/null
 }
 
-# Deletes the data of a former member, because etcd would not start with it.
+# Deletes any data that an earlier etcd member left on this machine. The new member would not start with that data.
 clear_data() {
   [[ ! -e $data_folder/member || -e $member_record ]] ||
     fail "$data_folder has data, and there is no record that pulumi-kubeadm created this data" \

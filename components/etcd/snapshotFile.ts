@@ -87,7 +87,10 @@ async function expectedChecksum(file: string): Promise<string> {
     return /^[0-9a-f]{64}(?=\s|$)/.exec(text)?.[0] ?? "";
 }
 
-/** The SHA-256 of the whole file, the SHA-256 of the database in it, and the hash that etcd appended. */
+/**
+ * A snapshot file is a database followed by its SHA-256. Returns that stored hash (`written`), and the computed hashes
+ * of the database and of the whole file.
+ */
 async function hashes(file: string, databaseSize: number): Promise<Record<"whole" | "database" | "written", string>> {
     const hash = createHash("sha256");
     for await (const part of createReadStream(file, { end: databaseSize - 1 })) {

@@ -6,8 +6,9 @@ import type { Values } from "./remoteScript";
 import { Script } from "./script";
 
 /**
- * Lets a `LocalScript` run a script (the output of `Script.pack`) on a machine over SSH. Use it for resources that
- * clean up the machine on delete: unlike a `RemoteScript`, they can be deleted even if the machine is unreachable.
+ * A wrapper that runs on the user's computer, in a `LocalScript` resource, and runs another script on a machine with
+ * `ssh`. Use it for resources that clean up the machine on delete. Deleting a `RemoteScript` resource fails if the
+ * machine is unreachable; this wrapper skips the cleanup instead.
  */
 export const overSsh = new Script("components/machine/over-ssh.sh", "ssh.sh");
 

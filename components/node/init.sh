@@ -42,8 +42,8 @@ main() {
   rm --force "$snapshot_file"
 }
 
-# Fails if a cluster already answers at the endpoint. It retries, because the load balancer takes a moment to notice
-# that the API server of an interrupted run has stopped.
+# Fails if an API server still answers at the control plane endpoint after 15 s. The wait matters after an interrupted
+# `kubeadm init`: the load balancer takes a moment to notice that the API server from that attempt has stopped.
 refuse_second_cluster() {
   wait_for 15 "the API server behind the endpoint to stop answering" endpoint_is_free ||
     fail "a cluster with this CA answers at $ENDPOINT" "another control plane already serves this cluster" \

@@ -5,8 +5,8 @@
 main() {
   one_at_a_time
   start_log join
-  # Bypass the HTTP proxy for cluster traffic. Workers set NO_PROXY to "*". Control planes add only the cluster's
-  # addresses, because kubeadm copies NO_PROXY into the static pods, which may need the proxy for other hosts.
+  # Bypass the HTTP proxy for cluster traffic. Workers simply set NO_PROXY to "*". Control planes cannot: kubeadm copies
+  # NO_PROXY into the static pods, which may need the proxy. They exempt only the cluster's addresses.
   if declare -F keep_cluster_off_proxy >/dev/null; then
     keep_cluster_off_proxy
   else

@@ -77,9 +77,9 @@ read_token() {
   echo "$value"
 }
 
-# Completes the launch lifecycle hook, which keeps the Auto Scaling group from terminating old instances before this one
-# has joined. "No active Lifecycle Action" counts as success: the instance predates the hook or has already completed
-# it.
+# Completes the launch lifecycle hook, to tell the Auto Scaling group that this instance has joined. Until then, the
+# group keeps the old instances running. The error "No active Lifecycle Action" is ignored: it means that the hook is
+# already completed, or was created after this instance.
 complete_launch() {
   local answer action=Action=CompleteLifecycleAction\&Version=2011-01-01
   answer=$(call_service autoscaling "${AWS_ENDPOINT_URL_AUTO_SCALING:-}" \

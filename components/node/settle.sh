@@ -35,8 +35,8 @@ if_included() {
   if declare -F "$1" >/dev/null; then "$1"; fi
 }
 
-# record_managed_files FILE...: records checksums of these files and all others that this script writes, for drift
-# detection.
+# record_managed_files FILE...: saves checksums of the node's configuration files, so that drift can be detected later.
+# The arguments are added to the list of files below.
 record_managed_files() {
   local path files=("$@" /etc/containerd/config.toml /etc/systemd/system/{containerd,kubelet}.service "$kubelet_config")
   for path in "${FILE_PATHS[@]}"; do

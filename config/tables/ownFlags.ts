@@ -1,4 +1,4 @@
-/** The config keys that hold a component's extra flags. */
+/** The config keys that pass extra command-line flags to the control plane components. */
 export const extraArgsKeys = [
     "apiServerExtraArgs",
     "controllerManagerExtraArgs",

@@ -29,7 +29,8 @@ main() {
   echo "$status" >"$RUN/status"
 }
 
-# Runs phases.sh in its own process group. $RUN/phases holds the group's id, and stays locked while the group runs.
+# Runs phases.sh in its own process group. The file $RUN/phases holds the group's id, so that stop_phases can signal it.
+# The group holds a lock on that file until it exits.
 run_phases() {
   set -o monitor
   { flock 7 && echo "$BASHPID" >&7 && exec scripts/test-aws/phases.sh; } 7>"$RUN/phases" 9>&- &
@@ -59,8 +60,8 @@ destroy() {
   local round is_stopped
   for round in 1 2 3; do
     ((round == 1)) || sleep 60
-    # Remove the stack lock that a killed Pulumi may have left. If the state is stored locally, skip this on the first
-    # attempt, because `destroy` normally removes the lock itself.
+    # `pulumi cancel` removes the stack lock that a killed Pulumi may have left. With a local backend, it runs only on
+    # retries, because `pulumi_kubeadm destroy` normally removes the lock itself.
     if ((round > 1)) || [[ ! -d $STATE/backend ]]; then pulumi_kubeadm pulumi cancel --yes &>/dev/null; fi
     is_stopped=true
     pulumi_kubeadm destroy || is_stopped=false

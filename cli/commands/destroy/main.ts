@@ -35,7 +35,7 @@ export async function destroy(stack: Stack, options: DestroyOptions): Promise<nu
     }
     const summary = found ?? readSummary(stack, "");
     const keepsCluster = shouldKeepCluster(summary, options);
-    // npm sets this variable if the user runs their own wrapper script with `npm run SCRIPT --dry-run`.
+    // With `npm run SCRIPT --dry-run`, npm does not pass the flag on. It sets npm_config_dry_run instead.
     if (options.dryRun === true || process.env["npm_config_dry_run"] === "true") {
         if (found !== undefined && keepsCluster) {
             console.log(`stack ${stack.name} would be archived and removed; its cluster would keep running`);
@@ -71,12 +71,11 @@ export async function destroy(stack: Stack, options: DestroyOptions): Promise<nu
 }
 
 /**
- * Whether to remove only the stack and leave the cluster running. Always true while the adoption of an existing cluster
- * is unfinished. A failed `pulumi up` may already have taken over some of its machines, and `pulumi destroy` would
- * reset those.
+ * Whether to remove only the stack and leave the cluster running. True with --keep-cluster. Also true if the stack has
+ * not finished adopting an existing cluster, because `pulumi destroy` would reset the machines adopted so far.
  */
 function shouldKeepCluster({ platform, isAdopting }: StackSummary, { keepCluster }: DestroyOptions): boolean {
-    // In `npm stop --keep-cluster`, npm consumes the flag and sets this variable instead.
+    // `npm stop` runs this command. npm does not pass --keep-cluster on; it sets npm_config_keep_cluster instead.
     const isAsked = keepCluster === true || process.env["npm_config_keep_cluster"] === "true";
     if (isAsked && platform !== "hosts") {
         throw new Error(
@@ -94,8 +93,8 @@ async function findStack(stack: Stack, options: DestroyOptions): Promise<StackSu
     if (!existsSync(stack.folder) && usesBuiltInBackend(stack)) {
         return undefined;
     }
-    // Throw if the Pulumi state is missing, unless an interrupted destroy already removed the stack. In that case
-    // state.json exists, because a destroy exports the state to it first.
+    // A missing Pulumi state is an error, unless an earlier, interrupted destroy removed the stack. That destroy would
+    // have left an export of the state in state.json.
     if (!existsSync(savedStateFile(stack))) {
         refuseMissingState(stack);
     }
@@ -146,9 +145,9 @@ async function destroyResources(stack: Stack, summary: StackSummary, { yes }: De
 }
 
 /**
- * Removes containers and networks that an interrupted `pulumi up` created but never saved in the Pulumi state. Call
- * this only if `.state/STACK` exists. It selects them by cluster name (a Docker label), so it could otherwise remove a
- * cluster of the same name that was created from another git checkout.
+ * Removes containers and networks that an interrupted `pulumi up` created but never saved in the Pulumi state. They are
+ * found by cluster name, and another git checkout may run a cluster of the same name. So call this only if this
+ * checkout has the folder `.state/STACK`.
  */
 async function removeUnrecordedContainers(stack: Stack, { platform, clusterName }: StackSummary): Promise<void> {
     if (platform !== "local" || !(await isDockerRunning())) {

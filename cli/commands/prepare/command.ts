@@ -3,7 +3,7 @@ import { addSourceOptions } from "../../setup/sourceOptions";
 import type { CommandDefinition } from "../../stack/command";
 import type { PrepareOptions } from "./main";
 
-/** A hidden command, used by the test and benchmark runners and by scripts/download-mirror.sh. */
+/** The `prepare` command, hidden from the help. Tests, benchmarks and scripts/download-mirror.sh use it. */
 export const prepareCommand: CommandDefinition = {
     name: "prepare",
     summary: "install missing tools, then run a program",

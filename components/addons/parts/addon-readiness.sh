@@ -40,8 +40,8 @@ addon_stays_ready() {
   addon_is_ready "$@"
 }
 
-# addon_is_ready KIND NAMESPACE NAME: succeeds if an updated pod is ready. It also succeeds if none of the updated pods
-# is on a Ready node, for example because no CNI is installed yet.
+# addon_is_ready KIND NAMESPACE NAME: succeeds if a pod of the workload's current version is ready. It also succeeds if
+# no such pod is on a Ready node, because there is then nothing to check. This happens before a CNI is installed.
 addon_is_ready() {
   local status generation observed desired updated selector manual nodes is_early=0
   status=$(kubectl --namespace "$2" get "$1" "$3" --output \
@@ -49,11 +49,11 @@ addon_is_ready() {
   IFS='|' read -r generation observed desired updated selector manual <<<"$status"
   [[ $generation == "$observed" ]] || ! echo "kube-controller-manager has not processed the change" || return 1
   [[ $desired -gt 0 && $manual != OnDelete && $manual != true ]] || return 0
-  # Allow the rollout 20 s to schedule a new pod on a Ready node, before concluding that it cannot.
+  # For the first 20 s, keep waiting even if no Ready node has a new pod: the rollout may have only just started.
   ((SECONDS >= began + 20)) || is_early=1
   nodes=$(kubectl get nodes --output 'jsonpath={range .items[*]} {.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{end}') || return 1
   if ((updated == 0)); then
-    # Having no new pod is acceptable if a node is down, since that node counts against the rollout's maxUnavailable.
+    # A node that is down can use up maxUnavailable, so the rollout creates no new pod. Do not fail in that case.
     [[ $is_early == 0 && ($nodes == *=False* || $nodes == *=Unknown*) ]] || ! echo "no new pod was created"
     return
   fi

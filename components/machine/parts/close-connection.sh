@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Closes the script's own SSH connection a few seconds after the script exits, but only if it is known to be idle.
-# Pulumi's command provider leaves connections open until `pulumi up` ends. The kubectl commands for all workers run on
-# one machine, which would otherwise accumulate one SSH session per worker.
+# Closes the SSH connection that ran this script, once the script has exited and the connection is idle.
+# Pulumi's command provider leaves connections open until `pulumi up` ends. One machine runs the kubectl commands for
+# all workers, so it would otherwise accumulate one open connection per worker.
 
 close_connection_later() {
   local shell=$$ sshd connection
@@ -48,6 +48,6 @@ is_idle_connection() {
     [[ $(ss --no-header --tcp --numeric --processes state established "dst [$client]:$client_port and sport = :$server_port") =~ ^0\ +0\ .*",pid=$1," ]]
 }
 
-# Start the background process before the script takes a lock, and redirect its I/O, so that it inherits neither the
-# lock nor the SSH session's pipes.
+# Start the background job now, so that it cannot inherit a file lock that the script takes later. Redirect its I/O, so
+# that it does not keep the SSH session open.
 (close_connection_later) </dev/null &>/dev/null || true

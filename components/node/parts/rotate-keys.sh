@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Updates a running node's CAs, keys and certificates for the current phase of a key rotation.
-# CA_BUNDLE holds the trusted cluster CA certificates, starting with the CA that issues certificates. Static pods are
-# marked for restart before their files change, so that the restart still happens after an interrupted run.
+# CA_BUNDLE holds the trusted cluster CA certificates. The first one signs new certificates.
+# Before it changes a static pod's files, the script records that the pod needs a restart. If the script is interrupted,
+# the next run still restarts the pod.
 : "${CA_BUNDLE:?}" "${ROLE:?}" "${FILE_PATHS[@]-}" "${FILE_CONTENTS[@]-}"
 : "${log_file?}"
 

@@ -6,7 +6,10 @@ import type { HostSettings } from "./settings";
 
 /** Values saved in the stack outputs so that the next `pulumi up` can detect a replaced or reinstalled machine. */
 export interface MachineIdentities extends Pick<PlatformFacts, "machines"> {
-    /** Each host's `identity` setting, if any, as of the last `pulumi up`. A change means the server was rebuilt. */
+    /**
+     * Each host's optional `identity` setting as of the last `pulumi up`. The user sets it to a value that changes when
+     * the server is rebuilt, such as the server id plus the image id.
+     */
     readonly identities?: Readonly<Record<string, string>>;
     /** The current host key of each machine whose key has changed since the machine was added to the cluster. */
     readonly hostKeys?: Readonly<Record<string, string>>;
@@ -19,9 +22,10 @@ export interface MachineIdentities extends Pick<PlatformFacts, "machines"> {
 export const pendingIdentity = "known-by-the-update";
 
 /**
- * Tells whether a configured host is still the same machine as in the last `pulumi up`. The result `new-key` means that
- * only its SSH host key changed, so the caller must log in to see whether it was reinstalled. Adding or removing the
- * `identity` field is not a change.
+ * Compares a host's settings with those of the last `pulumi up`, to detect a replaced machine. Returns:
+ * - `other` if `address` or `identity` has a new value (adding or removing `identity` does not count);
+ * - `new-key` if only the SSH host key differs; the caller must log in to see whether the machine was reinstalled;
+ * - `same` otherwise.
  */
 export function compareHost(
     before: MachineIdentities,
@@ -73,8 +77,8 @@ export function machineIdentities(
 }
 
 /**
- * The SSH connection to a machine listed in `hosts`. Undefined if the machine is not listed, or during a preview in
- * which the user's Pulumi program has yet to create or rebuild the server.
+ * The SSH connection to a machine in `hosts`. Undefined if the machine is not listed. Also undefined in a preview if
+ * the server does not exist yet, because the same update will create or rebuild it.
  */
 export function configuredConnection(config: ClusterConfig, name: string): Connection | undefined {
     const { hosts, hostsKey: privateKey, hostsBastion: bastion = name } = config;

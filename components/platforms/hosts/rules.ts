@@ -77,7 +77,7 @@ function nameRules(config: ClusterConfig): string[] {
             .filter((name) => !known.includes(name))
             .map((name) => {
                 const problem = `hosts: "${name}" is not a machine of this cluster; `;
-                // If the name matches a pool, as worker-9 does, the pool's node count is probably too low.
+                // A name such as "worker-9" belongs to an existing pool, so that pool's node count is probably too low.
                 if (poolNameOf(config, name) !== undefined) {
                     return `${problem}raise the node count of its pool, or remove the entry`;
                 }
@@ -108,10 +108,7 @@ function adminRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: Clus
         : [];
 }
 
-/**
- * Checks that `hostsBastion` is in `hosts`. Only the machine that runs kubectl can be the jump host, because that
- * machine already needs access to the cluster.
- */
+/** Checks that `hostsBastion`, the SSH jump host, names an entry of `hosts`. */
 function bastionRules({ hosts: given, hostsBastion }: ClusterConfig): string[] {
     const [other] = [loadBalancer, admin].filter((name) => name in given);
     return hostsBastion === undefined || hostsBastion in given
