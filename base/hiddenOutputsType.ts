@@ -1,5 +1,5 @@
 /**
- * The Pulumi type token of the component that stores outputs such as the admin kubeconfig when `adminOutputs: false`
- * keeps them out of the stack outputs.
+ * The Pulumi type token of the `HiddenOutputs` component. With `adminOutputs: false`, credentials such as the admin
+ * kubeconfig are stored in that component instead of the stack outputs.
  */
 export const hiddenOutputsType = "kubeadm:index:HiddenOutputs";

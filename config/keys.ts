@@ -105,8 +105,8 @@ export const clusterKeys = {
         example: "{gpu: {count: 2, labels: {example.com/gpu: a100}}}",
     },
     /**
-     * Workers to remove from the cluster, by name. Do not also lower `workerNodes` or the pool's `count`. The remaining
-     * workers keep their names.
+     * Workers to remove from the cluster, by name. Do not also lower `workerNodes` or the pool's `count`: those numbers
+     * still include the removed workers. The remaining workers keep their names.
      */
     withoutNodes: { type: "list of nodes", read: textList, default: [], example: "[worker-2]" },
     /**

@@ -31,9 +31,9 @@ function policyOf(rule: Rule): ResourceValidationPolicy {
 }
 
 /**
- * Applies a rule to the outputs of each KubeadmCluster whose kubeadm ClusterConfiguration could not be checked. A new
- * cluster's ClusterConfiguration is unknown until its machines exist, but the API server settings in its outputs are
- * already known. A violation can therefore stop `pulumi up` before any machine is created.
+ * Checks the API server settings of new clusters. Rules normally read these settings from kubeadm's
+ * ClusterConfiguration, which is unknown until the machines exist. This check reads them from the KubeadmCluster's
+ * outputs instead, so that a violation stops `pulumi up` before any machine is created.
  */
 function checkRemainingClusters({ problems }: Rule): StackValidation {
     return (stack, reportViolation) => {

@@ -3,11 +3,12 @@ import * as pulumi from "@pulumi/pulumi";
 import { nameOf, type Plan } from "./preview";
 
 /**
- * Returns a hash of each resource's planned change, keyed by resource name. Comparing hashes detects changes to scripts
- * and secrets that the preview does not show.
+ * Returns a hash of each resource's planned change, by resource name. The hashes reveal whether two plans differ, even
+ * in scripts and secrets that the preview does not show.
  *
- * A cluster's secrets cannot be guessed from a hash, because the hashed input also contains private keys. That is not
- * true of user-defined resources (`otherUrns`), so their secrets are left out.
+ * `urns` are the cluster's resources. Their secrets are safe to hash: the inputs also contain private keys, which
+ * defeat brute-force guessing. `otherUrns` are the user's own resources. They may have no such key, so their secrets
+ * are not hashed.
  */
 export function checksums(
     { resourcePlans = {} }: Plan,

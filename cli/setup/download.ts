@@ -1,4 +1,4 @@
-/* Downloads with curl and tar, using only options that their macOS versions have. */
+/* Downloads files with curl and unpacks them with tar. Use only options that also work on macOS. */
 import { createHash } from "node:crypto";
 import { createReadStream, existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -74,8 +74,9 @@ export async function extract(archive: string, members: readonly string[] = []):
 }
 
 /**
- * Creates a cache folder atomically. `fill` writes into a scratch folder and returns the path to rename to `folder`. No
- * lock is needed: concurrent runs have separate scratch folders, and the first rename wins.
+ * Creates `folder` atomically. The callback `fill` builds the content in a scratch folder and returns its path, which
+ * is then renamed to `folder`. Concurrent runs need no lock: each has its own scratch folder, and the first rename
+ * wins.
  */
 export async function createInCache(folder: string, fill: (scratch: string) => Promise<string>): Promise<void> {
     const parent = dirname(folder);

@@ -16,8 +16,8 @@ export interface PodNetwork {
     /** The resources that must exist before nodes join. */
     readonly beforeNodes: readonly pulumi.Resource[];
     /**
-     * Creates the pod network resources that are not needed for nodes to join. In an existing cluster, they are applied
-     * after all nodes (`members`) are updated. Returns all manifests of the pod network.
+     * Declares the rest of the pod network. In an existing cluster, these resources wait until all nodes (`members`)
+     * are updated. Returns the pod network's `Addon` resources, including those in `beforeNodes`.
      */
     afterNodes(members: readonly pulumi.Resource[]): Addon[];
 }

@@ -5,8 +5,8 @@ import { defaults } from "../../config/defaults";
 import type { ClusterFacts } from "./clusterFacts";
 
 /**
- * Config keys that are left out of the configuration's hash, because they do not describe the cluster. Machine
- * replacements and etcd restores are hashed separately.
+ * Config keys that `configDigest` does not hash, because they control an operation instead of describing the cluster.
+ * `replace` and `restoreFrom` still affect the hash indirectly, through the arguments `generations` and `restore`.
  */
 const ignored: readonly string[] = [
     "replace",
@@ -17,7 +17,7 @@ const ignored: readonly string[] = [
 ] satisfies (keyof ClusterConfig)[];
 
 /**
- * A hash of the configuration, used to detect changes. It is an HMAC because the configuration contains passwords.
+ * Hashes the configuration, to detect changes. Uses an HMAC so that passwords cannot be guessed from the hash.
  * Default values are left out, so that a config key added by a new pulumi-kubeadm version does not change the hash.
  * Pass `releases` to also hash the files listed in the config keys `charts` and `manifests`.
  */

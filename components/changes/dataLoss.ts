@@ -4,8 +4,10 @@ import type { Impact } from "../../config/effects";
 export type MachineKind = "member" | "controlPlane" | "worker";
 
 /**
- * What happens to a machine's disks. `deleted`: they are deleted with the machine. `reused`: clear-machine.sh cleans
- * them, and the machine rejoins as the same node. `released`: they are cleaned too, and the machine leaves the cluster.
+ * What happens to the disks of a machine that is removed or replaced:
+ * - `deleted`: they are deleted with the machine.
+ * - `reused`: the node's files are removed from them, and the machine rejoins as the same node.
+ * - `released`: the node's files are removed from them, and the machine leaves the cluster.
  */
 export type DiskFate = "deleted" | "reused" | "released";
 

@@ -36,7 +36,7 @@ export interface Update {
     readonly last: LastOutputs;
 }
 
-/** The values to save in the stack outputs, once `pulumi up` has passed its safety checks and completed. */
+/** The result of the safety checks. It is saved in the stack outputs when `pulumi up` completes. */
 export interface Approval {
     readonly serial: number;
     /** Fingerprints of the cluster's keys (such as the CA keys), used to detect a lost or changed key. */
@@ -49,8 +49,9 @@ export interface Approval {
 export const firstApproval: Approval = { serial: 1, keys: {}, confirmed: [] };
 
 /**
- * Compares the Pulumi state with the running cluster and enforces `deletionProtection`, before any resource is
- * registered. Throws if the update must not start. An update without changes opens no SSH connection.
+ * Runs the safety checks before any resource is registered, and throws if one fails. They verify that the Pulumi state
+ * matches the running cluster, and enforce `deletionProtection`. The cluster is contacted only if the update changes
+ * something.
  */
 export async function approve(update: Update, opts: pulumi.InvokeOptions): Promise<Approval> {
     const { config, before, after, state } = update;
@@ -62,9 +63,9 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
     const lost = Object.keys(keys).filter((name) => state.keys[name] !== keys[name]);
     throwAll("this change", lost.length === 0 ? [] : [lostKeysProblem(lost)]);
 
-    // Enabling `deletionProtection` counts as a change, which raises the state's revision number. Older copies of the
-    // Pulumi state, which lack the protection, are then rejected as outdated. Disabling it does not count, because that
-    // must work even if the cluster is unreachable.
+    // Each change raises `serial`, the revision number that is used to reject outdated copies of the Pulumi state.
+    // Enabling `deletionProtection` counts as a change, so that older, unprotected copies are rejected. Disabling it
+    // does not count, because that must work even if the cluster is unreachable.
     const isChanged =
         configDigest(config, after, state.encryptionSeed, update.releases) !== state.digest ||
         (config.deletionProtection && before.deletionProtection !== true);
@@ -111,8 +112,8 @@ async function approveUpgrade(update: Update, opts: pulumi.InvokeOptions): Promi
 }
 
 /**
- * Queries the cluster over SSH from the machine that normally runs kubectl or, if that fails, from a control plane. It
- * also tries the SSH logins from the configuration, in case those in the Pulumi state are outdated.
+ * Reads the running cluster over SSH. Tries the machine that normally runs kubectl first, then the control planes. The
+ * SSH logins in the Pulumi state may be outdated, so those in the stack configuration are tried too.
  */
 function inspect(
     { config, before, after, state }: Update,
@@ -134,8 +135,9 @@ function inspect(
 }
 
 /**
- * Lists data loss that only the running cluster can reveal, such as local volumes on a removed node. If the cluster is
- * unreachable, `pulumi up` assumes the worst. A preview assumes no loss, since CI jobs often cannot reach the machines.
+ * Lists the data in the running cluster that the update would lose, such as local volumes on a removed node. If the
+ * cluster is unreachable, `pulumi up` assumes that such data exists. A preview assumes that it does not, because
+ * previews often run in CI jobs that cannot reach the machines.
  */
 export function liveDeletions(
     { before, after, state, last }: Omit<Update, "config" | "state"> & { state: Pick<SavedState, "isRestoring"> },

@@ -13,7 +13,7 @@ export interface MachineAccess {
     readonly port: number;
     readonly user: string;
     readonly hostKey: string;
-    /** The field of `ClusterAccess` that holds the private key for this login. */
+    /** Which private SSH key to log in with: `ClusterAccess.loginKey` or `ClusterAccess.adminKey`. */
     readonly key: "loginKey" | "adminKey";
     /** The name of the machine that SSH connects through, if any. */
     readonly bastion?: string;
@@ -80,15 +80,15 @@ function machineAccess(machine: Machine, { admin, adminKey }: Platform) {
         user,
         hostKey,
         key: machine === admin && adminKey !== undefined ? ("adminKey" as const) : ("loginKey" as const),
-        // If there is a jump host, it is always `admin`, the machine from which scripts manage the cluster.
+        // The jump host is always the machine that runs kubectl (`admin`).
         ...(proxy === undefined ? {} : { bastion: admin.name }),
     };
 }
 
 /**
- * Builds the stack output `access` after a partial update (`--target` or `--exclude`). The machine list is kept from
- * the last complete update, because added machines may not exist yet and removed ones may still exist. Addresses and
- * keys are refreshed if they are known, because the partial update may have replaced a machine.
+ * Builds the stack output `access` after a partial update (`--target` or `--exclude`). Such an update may have skipped
+ * creating or deleting machines, so the list of machines comes from `last`. It may also have replaced a machine, so
+ * addresses and keys come from `current` where they are known.
  */
 export function afterPartialUpdate(last: ClusterAccess, current: ClusterAccess): ClusterAccess {
     const isKnown = (value: unknown): boolean => value !== undefined && !pulumi.containsUnknowns(value);

@@ -20,9 +20,8 @@ const placeholders: readonly (readonly [RegExp, unknown])[] = [
 ];
 
 /**
- * Replaces values that are unknown during a preview with placeholders. Omitting them instead would make the preview
- * show the addons as removed. Covers the addon arguments, `kubeconfigs`, `rotation` and `adoption`. Throws if an
- * unknown value has no entry in `placeholders`.
+ * Substitutes placeholders for argument values that are unknown during a preview. If those values were omitted, the
+ * preview would show their addons as removed. Throws if an unknown value has no entry in `placeholders`.
  */
 export function knownAddonArgs(subject: string, args: Readonly<Record<string, unknown>>): Record<string, unknown> {
     const problems: string[] = [];

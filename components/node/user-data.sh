@@ -19,7 +19,8 @@ main() {
 }
 
 # Prints the systemd unit that joins this machine to the cluster. The unit runs at each boot until it succeeds.
-# Type=exec lets the boot continue, which avoids a deadlock: the unit itself waits for cloud-init to finish.
+# With Type=exec, the boot does not wait for the join. Waiting would deadlock, because the join waits for cloud-init,
+# which finishes only at the end of the boot.
 service() {
   cat <<UNIT
 [Unit]

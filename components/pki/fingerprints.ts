@@ -7,8 +7,8 @@ import type { Rotation } from "../../config/values/rotation";
 import { trustedVersions, versioned } from "./versions";
 
 /**
- * The CA keys and other secrets that must not change, except in a key rotation. Maps the suffix of each Pulumi
- * resource's name to one of its outputs. That output is hashed to detect a change.
+ * The CA keys and other secrets that must not change, except in a key rotation. Each entry has the form "suffix of the
+ * Pulumi resource's name": "the output that is hashed to detect a change".
  */
 export const permanentKeys = {
     "kubernetes-key": "publicKeyPem",
@@ -53,8 +53,8 @@ export function lostKeysProblem(names: readonly string[]): string {
 }
 
 /**
- * Returns a key's fingerprint, and fails if it differs from `expected`. A preview also fails if the update would
- * replace the key.
+ * Returns a key's fingerprint, and fails if it differs from `expected`. A key that is unknown during a preview counts
+ * as different, because Pulumi is about to replace it.
  */
 export function verifiedFingerprint(
     name: string,

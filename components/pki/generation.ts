@@ -55,7 +55,8 @@ export class Generation {
             etcd: this.authority("etcd"),
         };
         this.serviceAccountKey = this.key("service-account-key");
-        // Create the seed even if encryption is off, so that no config change can delete it and lose the derived keys.
+        // The keys that encrypt Secrets are derived from this seed. Create it even if encryption is off, so that no
+        // config change can delete it.
         const password = { length: 64, special: false };
         const seed = new random.RandomPassword(this.nameOf("encryption-seed"), password, this.permanent);
         this.seed = this.verified("encryption-seed", seed.result);
@@ -103,8 +104,8 @@ export class Generation {
     }
 
     /**
-     * Returns `secret`, but only after checking that `covered` (a public key or the encryption seed) still has its
-     * expected fingerprint. This keeps an accidentally regenerated key from reaching a machine.
+     * Returns `secret` after checking that it has not changed, so that an accidentally regenerated key never reaches a
+     * machine. The check uses the fingerprint of `covered`: the public key of a key pair, or else the secret itself.
      */
     private verified(key: string, covered: pulumi.Output<string>, secret = covered): pulumi.Output<string> {
         const name = versioned(key, this.args.version);

@@ -10,7 +10,7 @@ export interface KubeconfigArgs {
     readonly user?: string;
     /** The context's default namespace. @default none */
     readonly namespace?: string | undefined;
-    /** The certificates of all trusted CAs. These, the client certificate and the client key are PEM-encoded. */
+    /** The PEM certificates of all trusted CAs. The two fields below are PEM too. */
     readonly caCertificate: string;
     readonly clientCertificate: string;
     readonly clientKey: string;

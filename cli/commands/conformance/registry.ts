@@ -4,7 +4,10 @@ import { createServer, type Server } from "node:http";
 import { basename, join } from "node:path";
 import { pipeline } from "node:stream";
 
-/** An entry of manifest.json, in the format of `docker save`. Each file name must start with the file's SHA-256. */
+/**
+ * An entry of manifest.json, in the format of `docker save`. `Config` and `Layers` hold file names. Each name must
+ * start with the file's SHA-256, which the registry uses as the blob's digest.
+ */
 interface SavedImage {
     readonly Config: string;
     readonly RepoTags: readonly string[];

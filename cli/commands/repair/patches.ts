@@ -17,8 +17,8 @@ export function nodePatch({ labels, taints }: NodeSettings, { metadata: { resour
 }
 
 /**
- * Transfers the edited fields to the field manager that normally applies the object. Server-side apply removes only
- * fields that its manager owns, so a field that someone else added would otherwise remain.
+ * Transfers ownership of manually edited fields to the field manager that normally applies the object. This lets the
+ * next server-side apply remove manually added fields, since an apply removes only fields that its manager owns.
  */
 export function takeOverPatch(object: OwnedObject, live: LiveObject): object {
     const { manager, manifest } = object;

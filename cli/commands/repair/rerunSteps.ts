@@ -15,18 +15,17 @@ import { pendingChanges } from "./pendingChanges";
 import type { Target } from "./target";
 
 /**
- * Reruns Pulumi Command resources with `pulumi up --replace`, which gives a repair the same ordering, quorum checks and
- * locking as a normal update. `paths` are the API paths of the Kubernetes objects to restore. Throws if the update
- * would also change something else.
+ * Reruns the Command resources named in `steps` with `pulumi up --replace`. A repair thus gets the same ordering, etcd
+ * quorum checks and locking as a normal update. Throws if the stack has other pending changes.
+ * `paths` are the REST paths of the Kubernetes objects that those Commands should restore.
  */
 export async function rerunSteps(steps: readonly string[], paths: readonly string[], target: Target): Promise<void> {
     const { stack, access, described, say } = target;
     const urns = steps.flatMap((step) => described.inventory?.urnOf(step) ?? []);
     const objects = described.inventory?.objects.filter(({ path }) => paths.includes(path)) ?? [];
     if (objects.some(({ manager }) => manager === "kubeadm")) {
-        // Make kubeadm recreate its objects, by removing the checksums of the last applied configuration. Without them,
-        // the node setup script (settle.sh) reruns kubeadm's phases the next time it runs on a control plane, either in
-        // this repair or in a later update.
+        // These annotations record which configuration kubeadm last applied. Remove them, so that kubeadm recreates its
+        // objects the next time the node setup script (settle.sh) runs on a control plane.
         await patchObject(access, pathOf(stubOf("ConfigMap", "kubeadm-config")), () =>
             withoutAnnotations("pulumi-kubeadm/described", "pulumi-kubeadm/addons"),
         );
@@ -46,7 +45,8 @@ export async function rerunSteps(steps: readonly string[], paths: readonly strin
 }
 
 async function refuseOtherChanges({ stack }: Target, urns: readonly string[]): Promise<void> {
-    // Do not pass --replace to the preview: the plan would then list every input of the replaced resources as new.
+    // Preview without --replace. That flag makes every input of a replaced resource look new, so real changes could not
+    // be told apart.
     const preview = await previewStack(stack);
     const { refused } = reviewOf(stack.name, preview);
     if (refused.length > 0 || preview.plan === undefined) {

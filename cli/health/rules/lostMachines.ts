@@ -29,7 +29,7 @@ export const lostMachineRule: Rule = (described, seen) => {
     });
 };
 
-/** Whether a machine was wiped: its certificates, saved file checksums and cluster marker file are all missing. */
+/** Whether a machine was wiped: it has no certificates, and none of the records that pulumi-kubeadm keeps on it. */
 function isBlank({ claimsMachines }: Described, seen: Observation, name: string): boolean {
     const report = claimsMachines && reportOf(seen, name);
     return (

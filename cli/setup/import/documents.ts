@@ -2,7 +2,7 @@ import { parseAllDocuments, type Tags, visit } from "yaml";
 import { describeYamlError, withUnixLineEnds } from "../../../base/yamlInput";
 import { isMap, type Json } from "../../../config/values/readers";
 
-/** One Kubernetes-style document of an imported file. */
+/** One YAML document of an imported kubeadm configuration, such as the ClusterConfiguration. */
 export interface SourceDocument {
     readonly kind: string;
     /** All fields except `apiVersion` and `kind`. */

@@ -6,7 +6,10 @@ import { isOwn, isRetained, keepAnnotation, type ReleaseRecord } from "./ownersh
 import { type ChartRelease, ownerKey } from "./release";
 import { waitUntilReady } from "./waitUntilReady";
 
-/** Installs or upgrades a chart, and returns its objects. Helm itself refuses objects that belong to someone else. */
+/**
+ * Installs or upgrades a chart, and returns its objects. Helm fails if one of them already exists and is not part of
+ * this release.
+ */
 export async function installChart(release: ChartRelease, api: ClusterApi): Promise<KubernetesObject[]> {
     const { name, namespace, isCilium = false } = release;
     const before = await revisionsOf(name, namespace, api);

@@ -12,9 +12,8 @@ is_in_same_place() {
   [[ $1 =~ ^$PLACE(-[a-z][0-9a-z]*)?$ ]]
 }
 
-# Whether this Node is still configured and has no replacement yet, in which case admit.sh does not remove it. For
-# example, true for worker-1-i3f9a2 if worker-1 is in the stack configuration and no newer Node is named worker-1-*.
-# Always false for a Node name without a suffix.
+# Whether PLACE (such as worker-1) is still in the stack configuration, and NODE (such as worker-1-i3f9a2) is its newest
+# Node. admit.sh does not remove such a Node, because nothing has replaced it. Always false if NODE has no suffix.
 is_newest_in_configured_place() {
   local places names name last=""
   has_name_suffix && is_this_machine || return 1

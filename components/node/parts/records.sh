@@ -15,8 +15,7 @@ reconcile_cluster_config() {
   recorded=$(config_annotation described)
   [[ $recorded != "$(config_checksum)" ]] || return 0
   phase "uploading the configuration to the kubeadm ConfigMaps"
-  # Remove the checksum annotation first. If this run is interrupted, the next one then always uploads the configuration
-  # again.
+  # Remove the old checksum first, so that the next run repeats the upload if this one is interrupted.
   [[ -z $recorded ]] || annotate_config pulumi-kubeadm/described-
   save_edited_objects configmap/{kubeadm,kubelet}-config
   run_kubeadm init phase upload-config all || explain_kubeadm
@@ -39,7 +38,8 @@ config_checksum() {
   } | sha256sum | cut -c1-16
 }
 
-# Like config_checksum, but without the settings of the static pods, which the addons do not depend on.
+# Prints a checksum of the settings that can affect CoreDNS and kube-proxy. It is config_checksum without the apiServer,
+# controllerManager, scheduler and etcd sections.
 addons_checksum() {
   CONFIG=$(awk '/^[a-zA-Z]|^---$/ {skip = /^(apiServer|controllerManager|scheduler|etcd):/} !skip' <<<"$CONFIG") config_checksum
 }
@@ -82,8 +82,8 @@ config_annotation() {
   in_kube_system get configmap kubeadm-config --ignore-not-found --output "jsonpath={.metadata.annotations.pulumi-kubeadm/$1}"
 }
 
-# Whether all other API servers run KUBERNETES_VERSION. Exits with an error if one is unreachable, since answering "no"
-# could leave the addons on the old version unnoticed.
+# Whether the API servers on all other control planes run KUBERNETES_VERSION. An unreachable one is a fatal error:
+# returning false would make the caller silently skip the upgrade of CoreDNS and kube-proxy.
 all_have_the_version() {
   local addresses address
   addresses=$(other_control_planes) ||
@@ -118,8 +118,9 @@ reconcile_addons() {
   rm --force "$kube_proxy_mark"
 }
 
-# Updates CoreDNS, then restores the kube-dns Service's trafficDistribution, which kubeadm removes. Call this before
-# restarting kube-proxy, or DNS queries could go to terminating pods during the restart.
+# Updates CoreDNS, then restores the kube-dns Service's trafficDistribution, which kubeadm removes.
+# Call this before restarting kube-proxy. While it restarts, kube-proxy does not update its rules, so DNS queries could
+# still go to terminating CoreDNS pods.
 reconcile_coredns() {
   local preference
   preference=$(in_kube_system get service kube-dns --ignore-not-found --output jsonpath='{.spec.trafficDistribution}')

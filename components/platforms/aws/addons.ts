@@ -42,8 +42,8 @@ export function awsAddons(names: readonly AwsAddon[], args: CloudControllerArgs 
 }
 
 /**
- * Attaches the addons' IAM policies to the IAM roles of control planes and workers. Autoscaling pools use a separate
- * IAM role.
+ * Attaches the addons' IAM policies to the IAM roles of control planes and workers. Workers in autoscaling pools have a
+ * different role, and get the policies from `AwsPools`.
  */
 export function grant(
     name: string,

@@ -138,7 +138,7 @@ export class AwsNetwork extends pulumi.ComponentResource {
 }
 
 function existingSubnets(vpc: ExistingVpc, index: number): Subnets {
-    // Config validation ensures one subnet per zone in each list that the cluster uses.
+    // The "" fallbacks are never used: config validation requires every subnet that the cluster needs.
     return {
         private: pulumi.output(vpc.privateSubnets[index] ?? ""),
         public: pulumi.output(vpc.publicSubnets[index] ?? ""),

@@ -41,14 +41,11 @@ export interface AwsPlatformArgs {
     readonly origin: string;
     /** Whether a node's replacement instance is created before the old one is deleted. */
     readonly surges: boolean;
-    /**
-     * A placeholder resource that represents the data in etcd. The nodes depend on it, and restoring an etcd snapshot
-     * replaces it.
-     */
+    /** A marker resource that is replaced whenever an etcd snapshot is restored. All nodes depend on it. */
     readonly data: pulumi.Resource;
 }
 
-/** The security group and IAM role for each kind of machine. */
+/** Maps a machine's role to the key that selects its security group and IAM role. */
 const kindOf = { "control-plane": "controlPlane", worker: "worker", etcd: "etcd" } as const satisfies Partial<
     Record<Machine["role"], Group & IamRole>
 >;
@@ -156,8 +153,8 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                 instanceProfile: this.iam.profile(kind),
                 proxy: this.admin.connection,
             };
-            // Depend on the bastion in two cases. If the user provides the bastion, it must be validated before any
-            // instance is created. And replacing an etcd machine starts with a command on the bastion, which removes
+            // If the user supplies the bastion, all instances depend on it, so that it is validated first.
+            // etcd machines always depend on the bastion: when one is replaced, a command on the bastion first removes
             // the old etcd member.
             const after = args.bastion === undefined || kind === "etcd" ? [bastion] : [];
             return new AwsMachine(
@@ -168,8 +165,9 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                     spec,
                     hasEtcd: kind === "etcd" || (kind === "controlPlane" && etcd === "stacked"),
                     origin: args.origin,
-                    // Allocate the IPs of etcd machines separately from their instances. A joining member needs the IPs
-                    // of all members. If those were outputs of the instances, a rolling replacement would deadlock.
+                    // Give each etcd machine an IP that outlives its instance. A joining member needs the IPs of all
+                    // members. In a rolling replacement, it would otherwise wait for the IPs of new instances that are
+                    // created only after it has joined.
                     keepsAddress: kind === "etcd",
                     surges: args.surges && kind !== "etcd",
                 },
@@ -292,8 +290,8 @@ export async function createAwsPlatform(
         region: seen.region,
         image: seen.image,
         origin: restore.origin,
-        // A restore deletes the old instances before it creates new ones, so that the old cluster cannot answer at the
-        // restored cluster's endpoint.
+        // When restoring an etcd snapshot, delete the old instances first. The old and the restored cluster would
+        // otherwise both answer at the same endpoint.
         surges: !isRestored,
         data,
     });

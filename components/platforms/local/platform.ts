@@ -99,12 +99,9 @@ export interface LocalPlatformArgs {
     readonly secondLoadBalancer: Spec | undefined;
     /** The `host:port` at which nodes reach the API server. */
     readonly controlPlaneEndpoint: string;
-    /** Id of the etcd restore that the cluster's data came from; empty if it was never restored. */
+    /** Id of the cluster's last etcd restore; empty if there was none. */
     readonly origin: string;
-    /**
-     * A placeholder resource that represents the data in etcd. The machines depend on it, and restoring an etcd
-     * snapshot replaces it.
-     */
+    /** A marker resource that is replaced whenever an etcd snapshot is restored. All machines depend on it. */
     readonly data: pulumi.Resource;
     /** The names of the resources in the Pulumi state. */
     readonly existingResources: ReadonlySet<string>;
@@ -189,8 +186,8 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
         }
         const way = args.sshPort === undefined ? {} : { proxy: this.admin.connection };
         this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
-        // Make the nodes depend on the first load balancer (`admin`), which runs kubectl. Pulumi then never replaces
-        // that machine while it is draining a node.
+        // Nodes are drained by running kubectl on the first load balancer (`this.admin`). Make them depend on that
+        // machine, so that Pulumi does not replace it during a drain.
         this.machines = args.nodes.map((node) =>
             machine(node, { way, dependsOn: [...dependsOn, this.admin.resource] }),
         );
@@ -203,8 +200,8 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
 }
 
 /**
- * The ports that Docker publishes for the first load balancer. If `sshPort` is set, the result also points the
- * machine's SSH connection at 127.0.0.1:`sshPort`.
+ * Returns the machine arguments that publish the first load balancer's ports on 127.0.0.1. If `sshPort` is set, sshd is
+ * published too, and Pulumi connects to the machine through that port.
  */
 function publishedPorts({ apiPort, sshPort: port, webPorts }: LocalPlatformArgs): Partial<LocalMachineArgs> {
     const web =
