@@ -55,7 +55,7 @@ report_services() {
   done
 }
 
-# version_of SERVICE PROGRAM: prints the version that a binary reports, if any.
+# version_of SERVICE PROGRAM: prints the version that PROGRAM reports, if any. SERVICE selects the version flag.
 version_of() {
   local flag=--version output
   if [[ $1 == haproxy ]]; then
@@ -242,7 +242,7 @@ report_backends() {
   ' <<<"$answer"
 }
 
-# Prints whether this machine holds the virtual address, if it is configured for one.
+# If this machine shares a virtual IP with others, prints whether it currently holds that IP.
 report_address() {
   shares_address || return 0
   if has_address; then

@@ -64,7 +64,7 @@ function loginOf({ user, host, port, key }: MachineAccess, loginKey: string): Lo
     };
 }
 
-/** Reads the connection details from a stack that lacks the `access` output, as in older pulumi-kubeadm versions. */
+/** Reads the connection details of a stack deployed by an older pulumi-kubeadm, which wrote no `access` output. */
 function fromOlderOutputs(outputs: ClusterOutputs): Connections {
     const { kubeconfig, loginKey, adminKey, knownHosts, sshCommands = {}, nodes = [] } = outputs;
     if (typeof kubeconfig !== "string") {

@@ -39,8 +39,8 @@ export function useInstalledPulumi(): boolean {
 }
 
 /**
- * Puts the plugins of an offline build on PATH, which leaves the user's own PULUMI_HOME untouched. The drawback is that
- * Pulumi prints a warning for each plugin that it finds on PATH.
+ * Puts the locally built Pulumi plugins, if any, on PATH. Pulumi finds them there, so the user's PULUMI_HOME need not
+ * be changed. The drawback is that Pulumi prints a warning for each of them.
  */
 export function putBuiltPluginsOnPath(): void {
     const built = variable("PULUMI_KUBEADM_PLUGINS");

@@ -23,7 +23,7 @@ export interface Stack {
      * False for a user's own program that uses the KubeadmCluster component.
      */
     readonly isProgram: boolean;
-    /** The value of `--cluster`. */
+    /** The value of `--cluster`, which selects a cluster in a stack that has several. */
     readonly cluster: string | undefined;
 }
 

@@ -36,7 +36,7 @@ export async function withTunnel<T>(
     const forward = ["-N", "-L", `127.0.0.1:${port}:${cluster.endpoint}`, "-o", "ExitOnForwardFailure=yes"];
     // Tolerate two minutes of network outage, since a tunnel may be needed for hours.
     const args = [...strictOptions(10), "-o", "ServerAliveCountMax=24", ...forward, ...loginArguments(bastion)];
-    // The tunnel ignores Ctrl-C, because kubectl and Ginkgo still need it while they clean up.
+    // Make ssh ignore Ctrl-C, because kubectl and the Kubernetes e2e tests still need the tunnel to clean up.
     const ssh = execa("/bin/sh", ["-c", 'trap "" INT; exec ssh "$@"', "sh", ...args], {
         cwd: keyFolder,
         stdio: ["ignore", "ignore", "inherit"],

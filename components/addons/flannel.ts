@@ -68,8 +68,8 @@ const clusterRoleBinding = {
     subjects: [{ kind: "ServiceAccount", name: "flannel", namespace }],
 };
 
-// flannel's ConfigMap. flannel uses iptables in either kube-proxy mode, because it restores iptables rules within 5 s
-// after a firewall reload, but never restores nftables rules.
+// flannel's ConfigMap. flannel is set to use iptables even if kube-proxy uses nftables. When a firewall reload flushes
+// flannel's rules, flannel restores them within 5 s with iptables, but never with nftables.
 function configMap({ podSubnet }: FlannelArgs): Record<string, unknown> {
     const ipv6 = ipv6Part(podSubnet);
     const network = {
@@ -143,8 +143,8 @@ function podSpec(): Record<string, unknown> {
                     // interface, which may not be on the nodes' network.
                     "--iface=$(NODE_ADDRESS)",
                 ],
-                // A rollout waits for this probe. No readiness probe is needed: once flannel has set up the network, it
-                // always reports ready.
+                // Makes a DaemonSet rollout wait until flannel has set up the network. A readiness probe would add
+                // nothing, because /readyz never fails after that.
                 startupProbe: { httpGet: { ...health, path: "/readyz" }, periodSeconds: 1, failureThreshold: 600 },
                 env: [
                     { name: "NODE_ADDRESS", valueFrom: { fieldRef: { fieldPath: "status.hostIP" } } },

@@ -2,13 +2,10 @@ import { type Effect, effectOn, type Impact } from "../../config/effects";
 import type { PlatformTraits } from "../../config/platformTraits";
 import { dataLoss, type MachineKind } from "./dataLoss";
 
-/** The machines that leave the cluster, by kind; `instances` are those of auto scaling pools. */
+/** The machines that leave the cluster, by kind. `instances` stands for the machines of removed autoscaling pools. */
 export type Removed = Readonly<Record<MachineKind | "instances", readonly string[]>>;
 
-/**
- * Describes the removal of machines for the preview. The text does not name a config key as the cause, since several
- * keys can remove a node.
- */
+/** Describes, for the preview, what happens to the machines that are removed. */
 export function removalEffects(removed: Removed, { clears }: Pick<PlatformTraits, "clears">): Effect[] {
     const fate = clears ? "released" : "deleted";
     const node: Impact = { text: "the node is drained and leaves the cluster", drains: true };

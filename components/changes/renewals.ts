@@ -1,8 +1,8 @@
 import { leafValidityHours } from "../pki/certificates";
 
 /**
- * The date of each node's latest certificate renewal: today if its certificates expire within `days`, otherwise the
- * date in `before`. A new date triggers the renewal.
+ * Returns a certificate renewal date for each node; changing a node's date renews its certificates. A node whose
+ * certificates expire within `days` gets today's date. The others keep their date from `before`.
  *
  * @param expiries - the earliest certificate expiry date of each node, such as `2027-11-21`
  */
@@ -20,8 +20,8 @@ export function renewals(
 }
 
 /**
- * Returns the issue date for the workers' serving certificates: `today` if they are new or expire within `days`,
- * otherwise the previous date, `before`.
+ * Returns the issue date for the workers' kubelet serving certificates. This is `today` if they do not exist yet or
+ * expire within `days`. Otherwise they keep their previous issue date (`before`).
  */
 export function issueDate(
     before: string | undefined,

@@ -64,8 +64,8 @@ export interface MadeCluster {
 }
 
 /**
- * Declares all resources of the cluster. Before that, it refuses changes that a running cluster does not support, and
- * logs how the other changes affect the nodes.
+ * Declares all resources of the cluster. First compares the config with the deployed cluster: throws if a change is not
+ * supported, and otherwise logs how the changes affect the nodes.
  */
 export async function makeCluster(request: ClusterRequest): Promise<MadeCluster> {
     const { config, last, resources, createPlatform, within } = request;
@@ -133,8 +133,8 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
         opts,
     );
     const isWhole = pulumi.output(isWholeUpdate(record, steps.allRan, within?.parent));
-    // Leave `restore` out of the output `facts` if it has its default value (etcd was never restored). This keeps the
-    // preview short. `parseFacts` adds the default back on the next update.
+    // If etcd was never restored, omit `restore` from the `facts` output to keep the preview short. `parseFacts` fills
+    // in the default when it reads the output.
     const { restore, ...rest } = after;
     const saved = isDeepStrictEqual(restore, neverRestored) ? rest : after;
     const completed = { ...saved, admissions: cluster.admissions, serial, keys: fingerprints, confirmed };

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs a read-only script (QUESTION, gzipped and in base64) on a machine and prints its output or the SSH error.
-# It makes one attempt and never fails.
+# Runs a read-only script on a machine over SSH, and prints its output or the SSH error.
+# QUESTION holds that script, gzipped and in base64. There are no retries, and the exit code is 0 even if SSH fails.
 : "${QUESTION:?}"
 
 main() {

@@ -25,7 +25,7 @@ export interface RemoteScriptArgs {
     readonly surges?: boolean;
     /** Skips the script when the resource is created. Use this for a check that is needed only on updates. */
     readonly onCreate?: "nothing";
-    /** A resource whose replacement makes this script run again. */
+    /** A resource to wait for. Whenever that resource is replaced, the script runs again. */
     readonly follows?: pulumi.CustomResource;
     /** Whether the script runs again when its text or values change. */
     readonly onUpdate: "run" | "nothing";
@@ -38,15 +38,15 @@ export interface RemoteScriptArgs {
  * its values, including secrets, are sent on stdin.
  */
 export class RemoteScript extends remote.Command {
-    /** The desired script and its variables, compressed. The `stdin` output may still hold an older version. */
+    /** The `stdin` input: the compressed script and its variables. `ranAsDescribed` compares it with what last ran. */
     private readonly desiredStdin: pulumi.Output<string>;
 
     constructor(name: string, args: RemoteScriptArgs, opts: pulumi.CustomResourceOptions) {
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
         const stdin = pulumi.secret(stdinOf(args));
         const followed = args.follows === undefined ? [] : [args.follows];
-        // If `follows` is set, the triggers are marked as secret below, only to shorten their diff in a preview to one
-        // line. Pulumi's `hideDiffs` option would not help, because it makes the preview print all the other inputs.
+        // With `follows`, the triggers are marked secret below, so that a preview prints their diff as one line.
+        // `hideDiffs` is no alternative: it makes the preview print all other inputs.
         const triggers = [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== "");
         super(
             name,
@@ -61,9 +61,9 @@ export class RemoteScript extends remote.Command {
             },
             pulumi.mergeOptions(opts, {
                 dependsOn: followed,
-                // Rerun the script by replacing the resource, so that the user can revert a change that failed. A
-                // failed update would leave the old inputs in the Pulumi state, so Pulumi would see no diff after the
-                // revert. A failed replacement removes the resource from the state, so the script always runs again.
+                // Rerun a changed script by replacing the resource instead of updating it. A failed update would leave
+                // the old inputs in the state. If the user then reverted the change, Pulumi would see no diff and would
+                // not repair the machine. A failed replacement leaves nothing in the state, so the script runs again.
                 replaceOnChanges: [
                     ...(replacesOnChange ? ["stdin"] : []),
                     ...(followed.length === 0 ? [] : ["triggers"]),
@@ -90,9 +90,11 @@ export class RemoteScript extends remote.Command {
 }
 
 /**
- * Returns a resource's ID as an output with no dependencies. Use it in a Command's `triggers`, and list the resource in
- * `dependsOn` separately. With the plain `id` as a trigger, a delete-before-replace of the resource would first delete
- * the Command too, and the preview would print all of the Command's inputs.
+ * Returns a resource's ID without the dependency on that resource, for use in a Command's `triggers`. The caller must
+ * add the resource to `dependsOn`.
+ *
+ * With the plain `id`, Pulumi would also delete the Command when it deletes the resource to replace it. The preview
+ * would then print all of the Command's inputs.
  */
 export function idAsTrigger({ id }: pulumi.CustomResource): pulumi.Output<string> {
     return withoutDependencies(id);
@@ -113,8 +115,8 @@ export async function succeeds(step: RemoteScript | undefined): Promise<boolean>
 }
 
 /**
- * Detects whether Pulumi skipped any RemoteScript or ProgramStep in a component. Pass `transformation` to the
- * component, then call `allRan`.
+ * Detects whether Pulumi skipped any of a component's RemoteScript or ProgramStep resources, as it does with
+ * `--target`. Add the returned `transformation` to the component's options, then call `allRan` for the result.
  */
 export function trackSteps(): {
     readonly transformation: pulumi.ResourceTransformation;

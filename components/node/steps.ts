@@ -23,8 +23,8 @@ import { flannelImages, metricsServerImage, networkPoliciesImage, nodeImages, so
  */
 const poolPatch = "kubeletconfiguration5pool+merge.json";
 /**
- * A marker file that tells kubelet.sh to manage the kubelet's flags. The file stays after `kubeletExtraArgs` is unset,
- * so that the old flags are still removed.
+ * A marker file that lets kubelet.sh overwrite the kubelet's flags. It is written when `kubeletExtraArgs` is set. It
+ * stays on the node if the user unsets that key, so that kubelet.sh can remove the flags that it added.
  */
 const kubeletFlagsMarker = {
     path: "pulumi-kubeadm/manages-kubelet-flags",
@@ -218,8 +218,8 @@ export function settleValues(args: NodeArgs): Values {
         DIRECT: noProxyHosts(args),
         ...fileValues(args),
     };
-    // A worker reads its configuration from the cluster. CONFIG is passed only so that a changed KubeletConfiguration
-    // reruns settle.sh.
+    // On a worker, settle.sh reads the KubeletConfiguration from the cluster, not from CONFIG. CONFIG is passed only so
+    // that Pulumi reruns the script when that configuration changes.
     return role === "worker" ? { ...common, CONFIG: context.kubelet } : { ...common, ...controlPlaneValues(args) };
 }
 
@@ -251,8 +251,8 @@ export function membershipValues({ machine, labels, taints, context }: NodeArgs,
 }
 
 /**
- * The destinations that bypass the machine's HTTP proxy. Workers call only the API endpoint; static pods also call
- * nodes, pods and Services.
+ * The destinations that bypass the machine's HTTP proxy. On a worker, this is only the API endpoint. A control plane
+ * adds the node, pod and Service networks, because its static pods connect to them.
  */
 function noProxyHosts({ machine, role, context }: JoiningArgs): pulumi.Output<string[]> {
     return pulumi.all([context.endpoint, machine.address]).apply(([{ forNodes }, address]) => {
@@ -272,8 +272,8 @@ export function patchesOf({ role, context }: Pick<JoiningArgs, "role" | "context
 }
 
 /**
- * The files to write below /etc/kubernetes: the control plane's PKI, the files that its flags refer to, the kubelet's
- * serving certificate, and the kubeadm patches, including the pool's kubelet patch.
+ * The files to write under /etc/kubernetes: the kubeadm patches and the kubelet's serving certificate. A control plane
+ * also gets its PKI and the files that its components' flags refer to.
  */
 function fileValues(args: JoiningArgs): Values {
     const { role, kubelet, serving, context } = args;
@@ -302,7 +302,7 @@ function fileValues(args: JoiningArgs): Values {
         })),
         ...patches,
         ...forFlags,
-        // Save a custom Node name for the scripts in platforms/hosts, which are given only the machine's name.
+        // If the Node has a custom name, save it in a file. The scripts in platforms/hosts read it from there.
         ...(args.customName === undefined
             ? []
             : [{ path: "pulumi-kubeadm/node-name", mode: "0600", content: args.customName }]),

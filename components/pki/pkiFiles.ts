@@ -22,8 +22,8 @@ const signerFile = "ca-signer.crt";
  * A kubeadm patch that points the controller manager's --cluster-signing-cert-file at ca-signer.crt, which holds only
  * the issuing CA's certificate. The flag accepts just one certificate, and during a key rotation ca.crt holds two.
  *
- * The flag is not in the cluster-wide ClusterConfiguration, because a joining control plane must get the flag and the
- * file together.
+ * A patch is written to each node together with ca-signer.crt. If the flag were in the shared ClusterConfiguration
+ * instead, a joining control plane could get the flag without the file.
  */
 export const signerPatch: Readonly<Record<string, string>> = {
     "kube-controller-manager~signer+json.json": JSON.stringify([

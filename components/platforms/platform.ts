@@ -29,8 +29,8 @@ export interface CredentialProvider {
     /** Name of the plugin's binary, as used in `downloads` and `config`. */
     readonly name: string;
     /**
-     * The download locations of the credential provider binary, one per CPU architecture. Each entry has the format
-     * "NAME ARCHITECTURE PATH SHA256 CHECKSUM_FILE". SHA256 is "-" if the checksum is not pinned.
+     * Where to download the binary: one "NAME ARCHITECTURE PATH SHA256 CHECKSUM_FILE" entry per CPU architecture.
+     * SHA256 is the pinned checksum, or "-" if there is none. CHECKSUM_FILE is the path of the published checksum.
      */
     readonly downloads: readonly string[];
     /** A CredentialProviderConfig, as YAML. */
@@ -63,11 +63,14 @@ export interface MachineRecords {
     readonly hosts: Readonly<Record<string, number>>;
     /** How many times the user has replaced each machine with the config key `replace`. A missing entry means 0. */
     readonly generations: Readonly<Record<string, number>>;
-    /** On platform `hosts`: each machine's original `address`, `hostKey` and `identity`, joined by spaces. */
+    /**
+     * On platform `hosts`: each machine's id. It consists of the `address`, `hostKey` and `identity` settings that the
+     * machine had when it was added, joined by spaces.
+     */
     readonly machines?: Readonly<Record<string, string>>;
-    /** On platform `hosts`, if this stack took over an existing cluster: the machines that the cluster had then. */
+    /** On platform `hosts`: the machines that were already in the cluster when this stack adopted it. */
     readonly adopted?: readonly string[];
-    /** `origin` identifies the last etcd restore. A new value recreates all machines. */
+    /** `origin` is an id of the last etcd restore. When it changes, all machines are recreated. */
     readonly restore: { readonly origin: string };
     /** Whether an earlier `pulumi up` finished creating the cluster. @default false */
     readonly exists?: boolean;
@@ -84,8 +87,8 @@ export interface Platform {
     /** Machines that run HAProxy; empty if the platform has its own load balancer or needs none. */
     readonly loadBalancers: readonly Machine[];
     /**
-     * A callback that receives the Pulumi resources that install HAProxy. With two load balancers, the platform makes
-     * the first machine depend on the second one's HAProxy, so that Pulumi replaces them one at a time.
+     * Called with the resources that install HAProxy. The platform makes `load-balancer` depend on the HAProxy of
+     * `load-balancer-2`, if there is one, so that Pulumi does not replace both machines at once.
      */
     readonly whenBalancing?: (balancers: readonly pulumi.Resource[]) => void;
     readonly endpoint: pulumi.Output<Endpoint>;
@@ -97,7 +100,7 @@ export interface Platform {
     readonly movingEndpoint?: readonly pulumi.Resource[];
     /** The machine on which scripts run kubectl: the load balancer, the bastion, or the host named `admin`. */
     readonly admin: Machine;
-    /** Base URL of the downloads that are preloaded on this platform's machines. Overrides the config key `mirror`. */
+    /** The URL of the platform's own software mirror, such as file:///opt/mirror. Overrides the config key `mirror`. */
     readonly mirror?: string;
     /** Kubelet and kube-proxy settings that this platform's machines need. */
     readonly kubelet: Readonly<Record<string, unknown>>;
@@ -106,7 +109,7 @@ export interface Platform {
     readonly apiServerExtraArgs: Readonly<Record<string, string>>;
     /** The SSH private key for all machines, in OpenSSH format. Secret. */
     readonly loginKey: pulumi.Output<string>;
-    /** The SSH private key for the machine that runs kubectl, if it differs from `loginKey`. Secret. */
+    /** The SSH private key for an existing bastion that the user provides, used there instead of `loginKey`. Secret. */
     readonly adminKey?: pulumi.Output<string>;
     /** The host keys of all machines, as lines of a known_hosts file. */
     readonly knownHosts: pulumi.Output<string>;

@@ -5,7 +5,7 @@ import type { Worker } from "./worker";
 
 export interface RolloutWorker {
     readonly name: string;
-    /** The checksums to record once the worker is up to date. Undefined if the worker has not joined. */
+    /** Checksums of the worker's desired scripts and settings. Undefined if the worker has not joined the cluster. */
     readonly desired: WorkerRecord | undefined;
     readonly isKnown: boolean;
     readonly scripts: Pick<Worker, "prepare" | "reconfigure" | "finish">;

@@ -7,8 +7,8 @@ interface NodeFacts {
     readonly address: string;
 }
 
-// Set the config key `cluster` to a stack of the project in ./access, not to the cluster's own stack. A StackReference
-// copies all outputs into this stack's state, and the cluster's outputs include admin credentials.
+// The config key `cluster` should name a stack of the ./access project, which re-exports only the outputs that an app
+// needs. A StackReference to the cluster's own stack would copy its admin credentials into this stack's state.
 const cluster = new pulumi.StackReference(new pulumi.Config().require("cluster"));
 
 // A StackReference's outputs are untyped, so the callback declares the type.

@@ -28,8 +28,8 @@ export function configOf(values: Fields): ClusterConfig {
  */
 export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
     const pinned = ["clusterName", "kubernetesVersion", "keyAlgorithm"].map((key) => [key, textAt(live, key)] as const);
-    // Each function detects some settings, and sees those detected before it. For example, `hardened` is detected
-    // before the `*ExtraArgs` settings, so that they do not repeat the flags that `hardened` implies.
+    // Each step derives some config values from the cluster, and receives the values found so far. The order matters:
+    // `hardened` comes before `*ExtraArgs`, so that the flags set by `hardened` are not listed again as extra args.
     const steps: ((config: ClusterConfig, values: Fields) => Fields)[] = [
         (config) => ({ adoption: "observe", ...Object.fromEntries(pinned), ...countsOf(seen, config) }),
         (config) => (seen.isOurs ? beyond(ownFeatures(seen), config) : { cni: "none", metricsServer: "none" }),
@@ -63,8 +63,8 @@ function merge(values: Fields, added: Fields): Fields {
 }
 
 function ownFeatures({ workloads, addons, machines }: Seen): Fields {
-    // Count flannel only if pulumi-kubeadm is a field manager of its DaemonSet. In a cluster that was adopted before,
-    // the user may have installed flannel.
+    // Set `cni` to flannel only if pulumi-kubeadm is a field manager of the flannel DaemonSet. Otherwise the user
+    // installed flannel.
     const hasFlannel = workloads.get("kube-flannel/kube-flannel-ds")?.includes("pulumi-kubeadm") === true;
     const virtualAddress = machines
         .map((machine) => entry(machine, "virtual-address").replace(/\/.*/, ""))

@@ -11,7 +11,7 @@ import { rollingReboot } from "./rollingReboot";
 /** The timeout of each wait during a reboot. It is long because a physical server's memory test can take minutes. */
 const limitMinutes = 20;
 
-/** Reboots the named machines, or all of them. If the list is empty, reboots the machines that need it. */
+/** Reboots the machines in `named`. An empty list selects the machines that are marked as needing a reboot. */
 export async function reboot(stack: Stack, named: readonly string[] | "all"): Promise<void> {
     const opened = await openCluster(stack);
     requireManaged(opened.described, "reboot");

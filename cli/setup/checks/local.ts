@@ -6,8 +6,8 @@ import { subnetFindings } from "./network";
 import { diskFindings, type Folder, roomFindings } from "./room";
 
 /**
- * Checks that this computer can run the cluster in Docker containers (platform `local`). `hasState` is true if the
- * stack has, or may have, a Pulumi state.
+ * Checks that this computer can run the cluster in Docker containers (platform `local`). `hasState` is false only if
+ * the stack is known to have no Pulumi state.
  */
 export async function localFindings(
     config: ClusterConfig,

@@ -9,11 +9,11 @@ import { fieldManager, ownerKey } from "./release";
  */
 export interface ReleaseRecord {
     readonly name: string;
-    /** The namespace of the Helm release; absent for plain manifests. Helm tracks a chart's objects itself. */
+    /** The namespace of the Helm release; undefined for plain manifests. */
     readonly chartNamespace?: string;
     readonly objects: readonly KubernetesObject[];
     readonly retainedKinds?: readonly string[];
-    /** Whether an installation has ever succeeded. */
+    /** Whether the manifests have been applied successfully at least once. */
     readonly isInstalled?: boolean;
 }
 
@@ -35,15 +35,15 @@ export function foreignObjects(
     const owners = new Map(records.flatMap((record) => record.objects.map((object) => [idOf(object), record.name])));
     return live.filter((object) => {
         const [recorded, marked] = [owners.get(idOf(object)), object.metadata.annotations?.[ownerKey]];
-        // An object that has our owner annotation but is in no record was left behind by a removed addon. It can be
-        // reused, unless another tool has taken it over.
+        // If an object has the owner annotation but no ReleaseRecord lists it, a removed addon left it behind. Any
+        // release may take it over, unless another tool now manages it.
         return marked === undefined || (recorded === undefined ? hasOtherManager(object) : recorded !== name);
     });
 }
 
 function hasOtherManager({ kind, metadata: { managedFields = [] } }: KubernetesObject): boolean {
-    // Count another field manager only if it has written a CRD's `versions`, which shows that another tool now installs
-    // the CRD. Other writes, such as to a PVC or to a CRD's `conversion`, are routine.
+    // True only for a CRD whose `versions` another field manager has written: another tool now installs that CRD. Other
+    // writes prove nothing, because controllers routinely update PVCs or a CRD's `conversion`.
     return (
         kind === crdKind &&
         managedFields.some(
@@ -53,7 +53,7 @@ function hasOtherManager({ kind, metadata: { managedFields = [] } }: KubernetesO
     );
 }
 
-/** The live CRDs that someone else has upgraded, or that are from a newer release of Gateway API than `wanted`. */
+/** The live CRDs that another tool has upgraded, and the Gateway API CRDs that are newer than those in `wanted`. */
 export function upgradedCrds(
     live: readonly KubernetesObject[],
     wanted: readonly KubernetesObject[],

@@ -1,7 +1,10 @@
 import type { KubernetesObject } from "./objects";
 import { type Override, ownerKey, type Release } from "./release";
 
-/** Applies the overrides, inserts the secrets, and annotates each object with the name of the release that owns it. */
+/**
+ * Prepares a release's objects to be applied: replaces `${NAME}` placeholders with secrets, sets the fields listed in
+ * `overrides`, and adds an annotation that names the release as the owner.
+ */
 export function render(
     objects: readonly KubernetesObject[],
     overrides: readonly Override[],

@@ -37,8 +37,8 @@ export class SnapshotUploads extends pulumi.ComponentResource {
             const values = {
                 NODE: machine.name,
                 UPLOAD_SCRIPT: key.apply((text) => uploadCommand(machine.name, destination, text)),
-                // How long the test upload is retried. The limit is longer with an IAM role, because a new policy needs
-                // time to propagate.
+                // The install script tests an upload, and retries it for this long. An IAM role gets more time, because
+                // its new policy has to propagate first.
                 PATIENCE_SECONDS: login === undefined ? 120 : 5,
             };
             reversibleStep(

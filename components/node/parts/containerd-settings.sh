@@ -23,8 +23,8 @@ place_containerd_settings() {
   rm --recursive --force "$new"
 }
 
-# check_containerd_settings FOLDER: validates the TOML files in FOLDER, without importing any other drop-in files. Also
-# rejects unknown keys, which containerd would ignore.
+# check_containerd_settings FOLDER: has containerd validate a temporary config that imports only FOLDER/*.toml. Also
+# fails on unknown keys, which containerd only warns about.
 check_containerd_settings() {
   local check=/run/pulumi-kubeadm-containerd.toml output
   containerd_config "$1/*.toml" >"$check"

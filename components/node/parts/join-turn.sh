@@ -3,9 +3,9 @@
 
 turn_limit_seconds=900
 
-# Waits until no other control plane is joining, because etcd accepts only one new member at a time. It is unsafe to let
-# kubeadm retry until etcd accepts. After a restart, etcd can replay a "member add" that it had rejected, and then lists
-# a member that does not exist.
+# Waits until no other control plane is joining, because etcd accepts only one new member at a time. Relying on
+# kubeadm's retries would be unsafe: when etcd restarts and replays its log, it can apply a "member add" that it had
+# rejected. It then lists a member that does not exist.
 wait_for_turn() {
   phase "waiting until no other control plane is joining"
   open_pool_lock
@@ -14,17 +14,17 @@ wait_for_turn() {
       "run \`pulumi up\` again; if the machine no longer exists, remove it from the configuration or replace it"
 }
 
-# Takes the control plane pool's lock if no other control plane is joining. Otherwise sleeps before it fails, because
-# frequent checks would slow down the join in progress.
+# Takes the lock that the control planes share, unless another one is joining. In that case, sleeps and returns 1. The
+# sleep spaces out the caller's retries, which would otherwise slow down that join.
 try_lock_for_join() {
   lock_if no_other_join_is_running && return
   sleep 1
   return 1
 }
 
-# Whether this control plane may join now. It must wait while another control plane has a bootstrap token but is not yet
-# a voting etcd member. All other voting members must be healthy, or etcd rejects the new one. A member left by this
-# node's own interrupted join is ignored.
+# Succeeds if no other control plane is joining and etcd is healthy enough to accept a new member. A control plane
+# counts as joining if it has a bootstrap token but is not yet a voting etcd member. The health check covers all voting
+# members except this node, which may still be listed after an interrupted join.
 no_other_join_is_running() {
   local tokens members names name
   tokens=$(bootstrap_tokens) || return 1

@@ -28,9 +28,9 @@ recorded_kube_proxy_mode() {
   ! is_member || kube_proxy_config | sed --quiet 's/^mode: //p'
 }
 
-# Prints why kube-proxy cannot use nftables mode; prints nothing if it can. The mode needs kernel 5.13.
-# pulumi-kubeadm also requires Kubernetes 1.37, for two reasons. Older kube-proxy images crash if the host has nft 1.1.3
-# or newer. Older kubeadm versions cannot apply the kube-proxy patch from write_rules_probe.
+# Prints why kube-proxy cannot use nftables mode; prints nothing if it can. Kubernetes supports the mode before 1.37,
+# but those kube-proxy images crash if the host has nft 1.1.3 or newer. Also, kubeadm before 1.37 cannot apply the
+# kube-proxy patch that write_rules_probe writes.
 reason_for_iptables() {
   if is_older "$KUBERNETES_VERSION" 1.37; then
     echo "nftables mode needs Kubernetes 1.37 or newer"

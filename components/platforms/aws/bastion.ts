@@ -27,8 +27,8 @@ export class AwsBastion extends pulumi.ComponentResource {
 }
 
 /**
- * Returns an output that resolves to `value` once the resource exists. A preview does not wait, because an unknown
- * value would show false diffs.
+ * Returns an output that resolves to `value` once the resource exists. In a preview, returns `value` directly: a new
+ * resource's id is unknown there, which would make the result unknown and show false diffs.
  */
 function afterCreation(value: pulumi.Output<string>, { id }: pulumi.CustomResource): pulumi.Output<string> {
     return pulumi.runtime.isDryRun() ? value : pulumi.all([value, id]).apply(([known]) => known);

@@ -4,8 +4,8 @@ import { addressAt, parseSubnet, size } from "../../../base/subnet";
 const loadBalancer = 5;
 const workers = 100;
 /**
- * The addresses of two redundant load balancers, as offsets in the subnet (6 means 172.30.0.6 in 172.30.0.0/24). Their
- * virtual IP has offset 5. In a cluster with a single load balancer, that machine has offset 5 itself.
+ * The addresses of the load balancers in a cluster that has two, as offsets in the subnet (6 means 172.30.0.6 in
+ * 172.30.0.0/24). They share a virtual IP at offset 5, the address that a single load balancer would have.
  */
 const pair = { "load-balancer": 6, "load-balancer-2": 7 };
 /** The base offset in the subnet for each kind of machine. For example, control-plane-2 is at offset 10 + 2. */
@@ -67,7 +67,7 @@ export function assignHosts(names: readonly string[], before: Hosts): Hosts {
     return Object.fromEntries(hosts);
 }
 
-/** How many nodes of the pool `worker` fit into the local subnet. */
+/** How many default workers (worker-1, worker-2, ...) fit into the local subnet. */
 export function localWorkerLimit(subnet: string): number {
     return size(parseSubnet(subnet)) - 1 - reservedAddresses - workers;
 }
