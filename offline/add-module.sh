@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Usage: add-module.sh kubernetes|etcd|coredns VERSION
 # Creates the Go module modules/NAME-VERSION if it is missing, using the nearest existing version as a template.
+# Usage: add-module.sh kubernetes|etcd|coredns VERSION
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"

@@ -56,8 +56,8 @@ install_packages() {
   apt-get --quiet --quiet --option DPkg::Lock::Timeout=300 install --yes --no-install-recommends "${missing[@]}"
 }
 
-# with_backoff COMMAND: runs the command, and sleeps for 10 to 15 s if it fails. Many instances may be retrying at the same
-# time, and they share the account's AWS API rate limit.
+# with_backoff COMMAND: runs the command, and sleeps for 10 to 15 s if it fails. Many instances may be retrying at the
+# same time, and they share the account's AWS API rate limit.
 with_backoff() {
   "$@" && return
   sleep $((10 + RANDOM % 6))
