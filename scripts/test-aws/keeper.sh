@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The background process of `npm run test:aws`: runs the test, destroys everything, and writes the report. It keeps
-# running if the terminal is closed. With --clean, it only cleans up after an earlier run.
+# The background process of `npm run test:aws`: runs the test, destroys everything, and writes the report.
+# It keeps running if the terminal is closed. With --clean, it only cleans up after an earlier run.
 set -o nounset -o pipefail
 # shellcheck source=scripts/test-aws/account.sh
 source "$(dirname "${BASH_SOURCE[0]}")/account.sh"
