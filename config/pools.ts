@@ -153,7 +153,7 @@ function resolveNodeCount(text: string, count: number): number {
 }
 
 /**
- * The kubelet defaults of autoscaling pools; they override the cluster-wide settings. An instance stops its pods
- * gracefully when AWS terminates it. Spot instances get 120 s of notice.
+ * Enables graceful node shutdown in autoscaling pools, so that pods stop cleanly when AWS terminates an instance. 90 s
+ * fits within the 120 s notice of a Spot interruption. These defaults override the cluster-wide kubelet settings.
  */
 export const autoscalingKubelet = { shutdownGracePeriod: "90s", shutdownGracePeriodCriticalPods: "20s" };

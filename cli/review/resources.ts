@@ -29,8 +29,8 @@ export function otherChanges(steps: readonly Step[]): ResourceChange[] {
     const shown = steps
         .filter(({ oldState, newState }) => (newState ?? oldState)?.custom === true)
         .filter(({ urn }) => !(typeOf(urn).startsWith("pulumi:providers:") && /^default(_|$)/.test(nameOf(urn))))
-        // Pulumi reports a replacement as `replace` plus a create and a delete step; keep only `replace`. A
-        // `delete-replaced` step without a `replace` finishes an earlier replacement, and is shown as a deletion.
+        // Pulumi reports a replacement as three steps: `create-replacement`, `replace` and `delete-replaced`. Show only
+        // `replace`. A `delete-replaced` on its own is left over from an earlier update; show it as a deletion.
         .filter(({ op, urn }) => !(replaced.has(urn) && /-replace(ment|d)$/.test(op)))
         .map((step) => (step.op === "delete-replaced" ? { ...step, op: "delete" } : step));
     return byOperation(shown.sort((one, other) => byNumber(labelOf(one), labelOf(other))));

@@ -3,7 +3,7 @@ import { costOf } from "./costs";
 /** The latest progress of a download or build. */
 export interface TaskProgress {
     readonly task: string;
-    /** "by-time" if the task cannot measure its progress. */
+    /** "by-time" if the task cannot measure its progress, which is then estimated from `runningSeconds`. */
     readonly percent: number | "by-time";
     /** What the task is doing; empty before it starts and after it finishes. */
     readonly activity: string;
@@ -32,8 +32,9 @@ function finishedSeconds({ task, percent, runningSeconds }: TaskProgress): numbe
 }
 
 /**
- * Estimates the seconds left from the speed so far. `total` and `finished` measure work in predicted seconds. Adding
- * 120 s to both `elapsed` and `finished` keeps early estimates close to the prediction, so they do not fluctuate.
+ * Estimates the seconds left from the speed so far. `total` is the predicted duration of all work, and `finished` that
+ * of the work already done. To keep early estimates stable, the formula pretends that an extra 120 s of work ran
+ * exactly as predicted.
  */
 export function secondsLeft(total: number, finished: number, elapsed: number): number {
     return Math.floor(((total - finished) * (elapsed + 120)) / (finished + 120));

@@ -29,9 +29,9 @@ export function corefilePatch(config: DnsConfig): Record<string, string> {
 }
 
 /**
- * Renders kubeadm's Corefile with the user's DNS servers. Stub domains get no separate server blocks, because a block
- * for `local` would also receive the queries for `cluster.local`. Longer domains come first, because CoreDNS uses the
- * first `forward` that matches.
+ * Renders kubeadm's Corefile with the user's DNS servers. Each stub domain is a `forward` rule in the main server
+ * block. With a server block of its own, a stub domain such as `local` would capture the queries for `cluster.local`.
+ * Longer domains come first, because CoreDNS uses the first `forward` that matches.
  */
 export function corefile({ dnsDomain, dnsUpstreams = [], dnsStubDomains = {} }: DnsConfig): string {
     const stubs = Object.entries(dnsStubDomains).sort(([a], [b]) => b.length - a.length || (a < b ? -1 : 1));

@@ -27,7 +27,7 @@ function whyUnreadable(before: ClusterFacts, after: ClusterFacts): string | unde
         : `control planes that are being removed (${gone.join(", ")}) would serve requests without the new key; remove them first, and change the key in a second update`;
 }
 
-/** The effects of rotating the encryption key for Secrets. */
+/** Describes to the user what a change of `encryptionKeyVersion` will do. Empty if the version is unchanged. */
 export function encryptionEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
     const [from, to] = [keyVersionOf(before), keyVersionOf(after)];
     return from === to

@@ -37,8 +37,8 @@ export function carryOverFacts(
         ...(workers.length === 0
             ? {}
             : { workerCertificatesIssued: issueDate(before?.workerCertificatesIssued, { today, days }) }),
-        // Ignore the `replace` list until the first `pulumi up` has completed. Before that, the machine to be replaced
-        // might hold the only copy of the etcd data.
+        // Ignore the config key `replace` (the machines to recreate) until the first `pulumi up` has completed. In a
+        // half-built cluster, one of those machines might hold the only copy of the etcd data.
         generations: before === undefined ? {} : generationsAfter(before, { nodes: machines, replace: config.replace }),
         restore: restoreAfter(before?.restore ?? neverRestored, config.restoreFrom ?? "", checksum),
         hosts: platform.assignHosts(nodes, before?.hosts ?? {}),

@@ -12,7 +12,7 @@ export interface Grant extends Omit<NamedKubeconfig, "days"> {
 const label = "pulumi-kubeadm/kubeconfig";
 const apiGroup = "rbac.authorization.k8s.io";
 
-/** Applies the role bindings for `grants`, and deletes any others that were created for the `kubeconfigs` setting. */
+/** Applies the role bindings for `grants`. Deletes the bindings of earlier grants that are no longer listed. */
 export async function reconcileBindings(grants: readonly Grant[], client: AdminClient): Promise<void> {
     const api = new ClusterApi(client);
     await api.discover();
@@ -45,8 +45,8 @@ function identityOf({ metadata: { namespace = "", name } }: KubernetesObject): s
 async function ensureNamespaces(grants: readonly Grant[], client: AdminClient): Promise<void> {
     const names = [...new Set(grants.flatMap(({ namespaces = [] }) => namespaces))];
     if (names.length > 0) {
-        // Use a separate field manager. Reusing the one for addons would remove the namespace labels that an addon has
-        // set.
+        // Use a different field manager than the addons do. These Namespaces have no labels, so under the same manager,
+        // server-side apply would remove the labels that an addon has set.
         await client.kubectl(
             ["apply", "--server-side", "--field-manager", "pulumi-kubeadm-kubeconfigs", "--validate=false"],
             names.map((name) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } })),

@@ -87,7 +87,10 @@ export function readScript(file: string): string {
     return readFileSync(join(packageRoot, file), "utf8");
 }
 
-/** Finds the bash helper file `part`. If `file` is x/a.sh or x/parts/a.sh, looks in x/parts, then in `sharedParts`. */
+/**
+ * The path of the bash helper file `part`. Looks in the `parts` folder next to `file` (or the one that contains
+ * `file`), then in `sharedParts`.
+ */
 function partOf(file: string, part: string): string {
     const folder = dirname(file);
     const own = join(basename(folder) === "parts" ? folder : join(folder, "parts"), part);

@@ -9,9 +9,9 @@ export function warningsIn(output: unknown): string[] {
 }
 
 /**
- * A Pulumi transformation that logs script warnings, so that they stay visible after the script has finished. Skips the
- * warnings in `earlierOutputs` (from the Pulumi state), because a Command resource that is not rerun keeps its old
- * output.
+ * A Pulumi transformation that logs script warnings, so that they stay visible after the script has finished.
+ * `earlierOutputs` are the script outputs already in the Pulumi state. Their warnings are skipped, or every update
+ * would repeat them, even for scripts that it did not run.
  */
 export function logStepWarnings(earlierOutputs: readonly unknown[]): pulumi.ResourceTransformation {
     const shown = new Set(earlierOutputs.flatMap(warningsIn));

@@ -69,7 +69,7 @@ export interface NodeContext extends Downloads {
     readonly kubeletFlags: KubeletFlags;
     readonly credentialProvider: CredentialProvider | undefined;
     readonly pki: Pki;
-    /** Whether some nodes may have been set up without this program. @default false */
+    /** Whether this is an existing cluster that pulumi-kubeadm has taken over. @default false */
     readonly isAdopted?: boolean;
     /** Identifies the snapshot that the cluster was last restored from; empty if it was never restored. */
     readonly origin: string;
@@ -97,7 +97,7 @@ export interface JoiningArgs {
     readonly context: JoiningContext;
 }
 
-/** The cluster-wide settings for scripts that run on a node. They exclude the admin kubeconfig. */
+/** The part of `NodeContext` that is needed to install and join a node. It has no admin kubeconfig. */
 export type JoiningContext = Omit<NodeContext, "admin" | "adminKubeconfig" | "origin" | "pki"> & {
     readonly pki: Pick<Pki, "ca" | "caCertHash" | "controlPlaneFiles" | "etcdClient">;
 };
@@ -106,7 +106,7 @@ export type JoiningContext = Omit<NodeContext, "admin" | "adminKubeconfig" | "or
 export interface NodeArgs extends JoiningArgs {
     readonly machine: Machine;
     readonly labels: Readonly<Record<string, string>>;
-    /** The date of the node's latest certificate renewal: today if one is due, empty if there has been none. */
+    /** The date on which a certificate renewal was last triggered, or empty. Changing it renews the certificates. */
     readonly renewal: string;
     readonly admission: pulumi.Output<Admission>;
     readonly context: NodeContext;

@@ -8,9 +8,9 @@ import type { NodeArgs } from "./context";
 const script = new Script("components/node/set-encryption.sh");
 
 /**
- * Declares the resource that configures Secrets encryption on a control plane. If `use` is "read", the API server can
- * decrypt with all keys. If `use` is "write", it also encrypts with the newest key. Returns an empty list if encryption
- * is off.
+ * Declares the resource that configures Secrets encryption on a control plane; none if encryption is off. A new key is
+ * rolled out in two phases, selected by `use`: "read" lets the API server decrypt with the key, and "write" makes it
+ * encrypt with the key too.
  */
 export function encryptionStep(
     name: string,

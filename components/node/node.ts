@@ -44,8 +44,8 @@ export interface InitArgs {
 /** The Pulumi dependencies of the resources that join a machine to the cluster. */
 export interface JoinArgs {
     /**
-     * The `deletedWith` target of the resource whose deletion drains and removes the node. An etcd restore deletes this
-     * marker, so Pulumi skips removing the node from the cluster that is being discarded. See cluster/restore.ts.
+     * A marker resource that is deleted when an etcd snapshot is restored. Through `deletedWith`, it makes Pulumi skip
+     * draining and removing this node, since the old cluster is discarded anyway. See cluster/restore.ts.
      */
     readonly removalMarker: pulumi.Resource;
     /** The cluster-wide steps, such as `kubeadm init`, that must complete before the node joins. */
@@ -54,10 +54,7 @@ export interface JoinArgs {
     readonly settlesAfter: readonly pulumi.Input<pulumi.Resource>[];
 }
 
-/**
- * A control plane node. The component's inputs describe the node, so that a preview shows changes field by
- * field.
- */
+/** A control plane node. Its settings are registered as component inputs, so that a preview shows which ones change. */
 export class Node extends pulumi.ComponentResource {
     readonly prepared: RemoteScript;
     /** The resource that copies the Secrets encryption keys to a control plane; empty without encryption. */
@@ -127,10 +124,10 @@ export class Node extends pulumi.ComponentResource {
             { length: 22, special: false, upper: false, keepers: { machine: this.args.machine.identity } },
             { parent: this },
         ).result;
-        // Creating `admitted` creates the bootstrap token. Deleting it drains and removes the node.
-        // With stacked etcd, it depends on prepare.sh, so that a machine that fails there gets no token. A control
-        // plane with a token counts as joining, and the other control planes would wait for it.
-        // It also depends on the sysctls, so they are set before the first pod starts and reverted after the drain.
+        // Creating the resource `admitted` creates the bootstrap token. Deleting it drains and removes the node.
+        // It depends on the sysctls, so that they are set before the first pod starts and reverted after the drain.
+        // With stacked etcd it also depends on prepare.sh, so that a machine on which prepare.sh fails gets no token.
+        // The other control planes would take that token for a join in progress, and wait for it.
         const preparation = hasEtcd(this.args) ? [this.prepared] : [];
         const admitted = new RemoteScript(
             `${this.name}-admit`,

@@ -9,10 +9,7 @@ export interface KeepalivedConfigArgs {
     readonly peers: readonly string[];
     /** Local health check URL, which succeeds while this machine can serve the API. */
     readonly health: string;
-    /**
-     * Whether the virtual IP also receives ingress traffic, which HAProxy can serve even while the API servers are
-     * down. @default false
-     */
+    /** Whether the virtual IP receives ingress traffic as well as API traffic. @default false */
     readonly hasIngress?: boolean;
     /** The VRRP password: eight alphanumeric characters. VRRP does not support longer passwords. */
     readonly password: string;
@@ -46,8 +43,8 @@ vrrp_script runs {
     weight 50
 }
 `;
-    // The timers below tolerate one slow health check: the next check completes before a peer would take over the
-    // virtual IP.
+    // The intervals and timeouts below are chosen so that a single slow health check causes no failover: the next check
+    // completes before a peer takes over the virtual IP.
     return `global_defs {
     script_user nobody
     enable_script_security

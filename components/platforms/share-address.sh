@@ -36,8 +36,8 @@ refuse_existing_keepalived() {
       "remove the address from the machine's network settings, or choose a free address"
 }
 
-# Saves the desired keepalived configuration in $address_config. The active keepalived.conf is a separate file, because
-# it must also list departing machines as VRRP peers until they are gone (see `with_leaving_peers`).
+# Saves the desired keepalived configuration in $address_config. keepalived does not read this file: keepalived.conf is
+# generated from it (see `with_leaving_peers`).
 save_desired_config() {
   local interface
   interface=$(ip -4 -oneline address show to "$ADDRESS" | awk '{print $2; exit}')
@@ -84,8 +84,8 @@ address_is_held() {
   seen=$(timeout 2 bash -c "exec 3<>/dev/tcp/$VIRTUAL_ADDRESS/6443" 2>&1) || [[ $seen == *"Connection refused"* ]]
 }
 
-# Removes the keepalived setup when Pulumi deletes the resource that ran this script. If Pulumi is only replacing that
-# resource, keepalived keeps running, and machines that have left the cluster are dropped from its list of VRRP peers.
+# Runs when Pulumi deletes this script's resource, and removes the keepalived setup. If a replacement resource has
+# already run on this machine, it keeps the setup and only drops the removed machines from the VRRP peers.
 delete_share() {
   local sum
   [[ -e $address_shares ]] || return 0

@@ -1,10 +1,10 @@
 /*
- * Saves admit.sh (which creates a bootstrap token) and join.sh (which runs `kubeadm join`) as files on the machines.
- * Each worker's `admit` and `join` Command resources only call these files. That keeps the Commands' inputs small, and
- * independent of the cluster's settings and of this package's version.
+ * Saves two scripts as files on the machines: admit.sh creates a bootstrap token, and join.sh runs `kubeadm join`. Each
+ * worker's Command resources call these files instead of embedding them. So their inputs stay small, and do not change
+ * with the cluster's settings or this package's version.
  *
- * Keep the scripts' paths and variables backward compatible. Deleting an `admit` Command runs the call saved in
- * Pulumi's state, which an older version of this package may have written.
+ * Keep the scripts' paths and variables backward compatible. When a worker is removed, Pulumi calls admit.sh with the
+ * delete command from its state, which an older version of this package may have written.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { withoutDependencies } from "../../base/withoutDependencies";
@@ -24,8 +24,8 @@ const joinPath = "/var/lib/pulumi-kubeadm/steps/join";
 type Call = Pick<RemoteScriptArgs, "connection" | "script" | "values">;
 
 /**
- * Saves admit.sh on the machine that runs kubectl. The script creates bootstrap tokens. It contains a kubeconfig
- * without the client key; the key is passed in on each run.
+ * Saves admit.sh, which creates bootstrap tokens, on the machine that runs kubectl. The saved file embeds the admin
+ * kubeconfig without its client key. Callers pass that key in CLIENT_KEY.
  */
 export function storeAdmit(name: string, context: NodeContext, opts: pulumi.CustomResourceOptions): RemoteScript {
     const { admin, adminKubeconfig } = context;

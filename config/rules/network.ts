@@ -119,8 +119,8 @@ export function policyRules({ cni, networkPolicies }: ClusterConfig): string[] {
  */
 function podRules(config: ClusterConfig): string[] {
     const mask = nodeMask(config);
-    // Three addresses are unusable (network, bridge and broadcast), but two pods need none (kube-proxy and flannel use
-    // the host network). So the pod limit is the number of addresses minus 1.
+    // Subtract 3 for the network, bridge and broadcast addresses. Add 2 for the kube-proxy and flannel pods, which
+    // count toward `maxPods` but use the host network.
     const limit = 2 ** (32 - mask) - 1;
     const kubelets: [string, Readonly<Record<string, Json>>][] = [
         ["kubelet", config.kubelet],

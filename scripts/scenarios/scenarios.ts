@@ -13,7 +13,7 @@ export interface Scenario {
     readonly tree: string;
     /** Identifies the test cluster. Several scenarios can share one cluster. */
     readonly cluster: string;
-    /** The environment variables that make this run skip tests, such as `E2E_KILLS=0`. Never set for a release. */
+    /** The environment variables that make this run skip tests, such as `E2E_KILLS=0`; undefined for a full run. */
     readonly reducedBy?: string;
 }
 

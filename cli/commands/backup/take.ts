@@ -17,8 +17,8 @@ export interface RemoteSnapshot {
 }
 
 /**
- * Takes a snapshot on the first member that has a quorum. If none has one, uses the member with the latest revision,
- * whose data may be stale.
+ * Takes a snapshot on the first etcd member that is part of a quorum. If etcd has lost its quorum, uses the member with
+ * the latest revision, whose data may be stale.
  */
 export async function takeSnapshot(members: readonly Member[]): Promise<RemoteSnapshot> {
     const current = await takeOnFirst(members, ["current"]);

@@ -75,7 +75,7 @@ localAPIEndpoint:
 CONFIG
 }
 
-# Discards the history of all keys, as the API server does every five minutes. Their current values stay.
+# Compacts etcd, which discards old revisions but keeps current values. The API server does this every five minutes.
 compact_etcd() {
   local revision errors
   revision=$(local_etcdctl endpoint status --write-out fields | sed --quiet 's/^"Revision" : //p')

@@ -9,7 +9,10 @@ import type { Rule } from "./rule";
 
 const componentNames = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];
 
-/** How long a node of an autoscaling pool may take to start, or to be deleted after its instance terminates. */
+/**
+ * The grace period before an uninitialized node, or a NotReady node of an autoscaling pool, is reported. Such a node
+ * may just be starting or terminating.
+ */
 const changeMilliseconds = 300_000;
 
 /** Reports nodes that are missing, unexpected, not Ready, under resource pressure, or not on the configured version. */

@@ -1,6 +1,6 @@
 import type { Rule } from "./rule";
 
-/** Reports an unfinished key rotation. */
+/** Reports an unfinished rotation of the cluster's CAs and keys. */
 export const rotationRule: Rule = ({ unfinishedRotation }) => {
     if (unfinishedRotation === undefined) {
         return [];

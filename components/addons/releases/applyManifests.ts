@@ -44,8 +44,8 @@ export async function applyManifests(
     const before = records.find((each) => each.name === name);
     const record = { name, objects: before?.objects ?? [], retainedKinds };
     const dropped = without(record.objects, objects);
-    // If the release's IngressClass or StorageClass was deleted, treat this as a first installation, so that the
-    // recreated class can be marked as the default again.
+    // `defaultClass` is an IngressClass or StorageClass that is marked as the cluster's default only on the first
+    // installation. If someone has deleted that class, count this run as a first installation again.
     const hasClass = defaultClass === undefined || classes.some(({ metadata }) => metadata.name === defaultClass.name);
     const isInstalled = before?.isInstalled === true && hasClass;
     await api.saveRecord({ ...record, objects: [...objects, ...dropped], isInstalled });

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Imports container images if MIRROR is a folder on the node. Otherwise containerd pulls them from their registries.
+# Imports container images from tar files when the download mirror (MIRROR) is a folder on the node.
 : "${MIRROR?}"
 
 # import_images IMAGE...: imports the missing images into containerd, under the names that kubeadm expects.

@@ -4,8 +4,8 @@
 
 check_ipv6() {
   local scope
-  # Check both net.ipv6.conf.all and net.ipv6.conf.default. If IPv6 is disabled in `all`, kube-proxy silently serves
-  # only IPv4. The pod network's interfaces inherit their setting from `default`.
+  # IPv6 must be enabled in net.ipv6.conf.all, or kube-proxy silently serves only IPv4. It must also be enabled in
+  # net.ipv6.conf.default, because the pod network's new interfaces inherit that setting.
   for scope in all default; do
     if [[ $(ipv6_setting "$scope" disable_ipv6) != 0 ]]; then
       problem ipv6 "IPv6 is disabled; set net.ipv6.conf.$scope.disable_ipv6=0 in /etc/sysctl.d, and boot without ipv6.disable=1"

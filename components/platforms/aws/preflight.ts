@@ -124,7 +124,7 @@ async function newestImage({ awsImage, awsArchitecture }: ClusterConfig): Promis
     return name === undefined ? awsImage : (await ssm.getParameter({ name })).value;
 }
 
-/** Checks the configuration against the results of the AWS lookups. `exists` is true for a running cluster. */
+/** Checks the configuration against the AWS lookups. `exists` is true if the cluster has already been created. */
 export function awsProblems(config: ClusterConfig, asked: RequestedInstances, seen: AwsInfo, exists = false): string[] {
     return [
         ...config.awsZones

@@ -51,8 +51,9 @@ export class WorkerMachines extends pulumi.ComponentResource {
                 parent: this,
                 dependsOn: args.dependsOn,
                 deleteBeforeReplace: true,
-                // Never update this resource in place. That would overwrite `stdout`, which holds the container ID, and
-                // the node would be removed from the cluster as if its machine had been replaced.
+                // Never update this resource in place. Its `stdout` holds the container ID, which identifies the
+                // machine. An update would overwrite the ID, so the machine would look replaced and its node would be
+                // removed from the cluster.
                 ignoreChanges: ["create", "update", "delete", "stdin"],
             },
         );
@@ -61,8 +62,9 @@ export class WorkerMachines extends pulumi.ComponentResource {
 }
 
 /**
- * The shell command that deletes a container. It is a shorter version of `remove_container` in local-machine.sh, to
- * keep the Pulumi state small. If Docker cannot kill the container, the command thaws its cgroups and retries.
+ * The shell command that deletes a container. Docker cannot kill frozen processes, so on failure the command thaws the
+ * container's cgroups and retries. It is a shortened copy of `remove_container` in local-machine.sh, because the Pulumi
+ * state stores it for every worker.
  */
 export function removeContainer(name: string): string {
     const thaw = 'echo THAWED | tee $(find /f -path "*$0*/freezer.state")';
