@@ -4,15 +4,15 @@ export const defaultKubernetes = "1.37.3";
 /** Everything that depends on the Kubernetes minor version, except the tables in config/tables/generated. */
 export interface KubernetesMinor {
     /**
-     * The oldest patch release that validation accepts. In earlier ones, `kubeadm init` can fail because it needs the
-     * load balancer to be healthy already.
+     * The oldest supported patch release. Earlier ones have a bug: `kubeadm init` can fail if the load balancer does
+     * not yet forward to the new API server.
      */
     readonly firstPatch: number;
     /** The end-of-life date from https://kubernetes.io/releases/. */
     readonly endOfLife: string;
     /**
-     * Image tag of the AWS cloud controller manager, built for this Kubernetes minor version or the previous one. Some
-     * releases have no published image. To be sure that the image exists, choose a tag that the KubeOne project uses.
+     * Image tag of the AWS cloud controller manager, for this Kubernetes minor version or the previous one. Not every
+     * release has a published image. When updating, copy a tag from the KubeOne installer, as those are known to exist.
      */
     readonly awsCloudController: string;
     /** Image tag of stacked etcd. */

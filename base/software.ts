@@ -5,8 +5,8 @@ import { defaultKubernetes, findMinor, type KubernetesMinor, kubernetesMinors } 
 export type Architecture = "arm64" | "amd64";
 
 /**
- * The default Kubernetes version, and the versions of the software that is used with every Kubernetes version.
- * `offline/build-mirror.sh` builds the same versions.
+ * Software versions that do not depend on the cluster's Kubernetes version. `offline/build-mirror.sh` builds the same
+ * versions.
  */
 export const software = {
     /** Default for new clusters when `kubernetesVersion` is not set. */

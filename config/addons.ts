@@ -56,10 +56,7 @@ export function orderedEntries({ manifests = [], charts = [] }: AddonConfig): Ad
     return order([...manifests, ...charts]);
 }
 
-/**
- * The files that the optional addons need, one line per file in the same format as `downloadLines`. The machine that
- * runs kubectl downloads them.
- */
+/** The files to download for the optional addons, one line each. See `downloadLines` for the format. */
 export function addonDownloads(config: AddonConfig): string[] {
     const files = softwareOf(config).flatMap((each) => each.files);
     return [...((config.charts ?? []).length > 0 ? helmDownloads : []), ...fileDownloads(files)];
@@ -95,7 +92,7 @@ export function ingressNodes(config: ClusterConfig): string[] {
     );
 }
 
-/** How many nodes can run Traefik (one replica each), assuming that autoscaling pools are at minimum size. */
+/** The number of nodes that can run a Traefik pod. Autoscaling pools count at their minimum size. */
 export function ingressCapacity(config: ClusterConfig): number {
     const pools = autoscalingPools(config).filter(({ taints }) => acceptsPods(taints));
     return pools.reduce((sum, { min }) => sum + min, ingressNodes(config).length);

@@ -37,8 +37,8 @@ function entriesOf(file: string): Entry[] {
                 const parents = path.filter(isPair).map((parent) => String(parent.key));
                 const { line } = lineCounter.linePos((isScalar(key) ? key.range?.[0] : undefined) ?? 0);
                 entries.push({ key: String(key), line, parents, isInFirstDocument: index === 0 });
-                // Skip YAML anchors and inline Pulumi ESC environments: keys in them are valid outside the `config:`
-                // section.
+                // Do not look inside YAML anchors, merge keys (`<<`) or `environment:` (Pulumi ESC). Config keys may
+                // appear there without being misplaced.
                 const isAnchored = isMap(value) && value.anchor !== undefined && String(key) !== "config";
                 return isAnchored || ["<<", "environment"].includes(String(key)) ? visit.SKIP : undefined;
             },

@@ -47,7 +47,7 @@ export function numberOf({ type, tag, source = "" }: Scalar): bigint | number | 
 function problemsOf(path: readonly string[], node: unknown, value: unknown): string[] {
     const [key = "", flag = ""] = path;
     if (isMap(node)) {
-        // For a flag in kubeadm's format, {name, value}, check the value and report it under the flag's name.
+        // A flag may be written as {name, value}, as in kubeadm's `extraArgs`. Treat it like `<name>: <value>`.
         if (path.length === 1 && key.endsWith("ExtraArgs") && node.has("name")) {
             return problemsOf([key, String(node.get("name"))], node.get("value", true), undefined);
         }

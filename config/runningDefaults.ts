@@ -18,8 +18,8 @@ export function withRunningDefaults(
 ): Readonly<Record<string, string>> {
     const hasCilium = ciliumVersion !== undefined && /cilium/i.test(texts["cni"] ?? "");
     const chart = knownCharts.find(({ version }) => hasCilium && version === ciliumVersion);
-    // Fill in `hubbleRenewal` and `ciliumChart` only if they differ from the current defaults. Otherwise a key that was
-    // unset in the first `pulumi up` would be set in the second, which would look like a config change.
+    // Leave `hubbleRenewal` and `ciliumChart` unset if the cluster already uses their defaults. Setting them would make
+    // the second `pulumi up` show a config change that the user did not make.
     const running = {
         ...(kubernetesVersion ? { kubernetesVersion } : {}),
         ...(hasCilium && !hubbleRenewal ? { hubbleRenewal: "false" } : {}),

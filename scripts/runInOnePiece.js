@@ -8,8 +8,8 @@ const root = join(__dirname, "..");
 const { bundles = {} } = require("../package.json");
 
 /**
- * Bundles `entryPoint` and runs the bundle as the module `caller`, so that `caller` exports whatever the bundle
- * exports. `entryPoint` is relative to the caller's folder.
+ * Bundles and runs the TypeScript file `entryPoint`, and re-exports its exports from the calling file.
+ * `caller` is the calling file's `module` object. `entryPoint` is relative to that file's folder.
  */
 module.exports = function runInOnePiece(caller, entryPoint) {
     const source = join(caller.path, entryPoint);

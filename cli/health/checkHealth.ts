@@ -38,7 +38,7 @@ const rules: readonly Rule[] = [
     riskRule,
 ];
 
-/** The rules that check what pulumi-kubeadm installs. They are skipped with `adoption: observe`. */
+/** Rules that check what pulumi-kubeadm installs. Skipped for a cluster that it only observes (`adoption: observe`). */
 const managedOnly: readonly Rule[] = [driftRule, installationRule, labelRule, objectRule];
 
 /** Runs all health rules and returns their findings, the most severe first. */
@@ -67,8 +67,8 @@ function checkManaged(described: Described, seen: Observation, limits: Limits): 
 }
 
 /**
- * Removes all automatic fixes from `finding` if any of them would reapply the configuration, which is unsafe until
- * `obstacle` is resolved. Fixes such as starting a service or freeing space in etcd are always safe.
+ * `obstacle` is a problem that makes it unsafe to reapply the configuration. If a fix for `finding` would reapply it,
+ * drops all of the finding's automatic fixes and tells the user to resolve `obstacle` first.
  */
 function withoutUnsafeFixes(finding: Finding, obstacle: Finding): Finding {
     const { fixes = [], ...rest } = finding;

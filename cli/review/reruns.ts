@@ -45,7 +45,7 @@ function machineReruns(steps: readonly Step[]): Rerun[] {
 
 function workerReruns(cluster: ClusterSteps): Rerun[] {
     const staying = stayingNodes(cluster);
-    // Pulumi lists these resources in varying order. Sort them, because a saved review is compared as text.
+    // Sort the preview's steps, because their order varies between runs and `--reviewed` compares two reviews as text.
     const steps = cluster.steps
         .filter((step) => isPool(parentOf(step)) && isNodeCommand(step.urn))
         .sort((one, other) => byNumber(one.urn, other.urn));
@@ -74,7 +74,7 @@ function rolloutReruns(
     const resumes = from === to && !renewed.some(isInPool);
     return staying.filter(isInPool).flatMap((node) => {
         const [was, is] = [before.get(node), after.get(node)];
-        // If the preview cannot tell whether a worker's configuration changes, assume that it does.
+        // `is` is undefined if the worker's new checksums are unknown in the preview. Treat that as a change.
         if (is === undefined || was?.machine !== is.machine || renewed.includes(node)) {
             return [{ node, script: "settle" }];
         }
@@ -88,7 +88,10 @@ function stdinOf(state: Step["newState"]): string {
     return typeof stdin === "string" ? stdin : "";
 }
 
-/** Whether Pulumi's operation reruns a Command's script. An update does not if its `update` command is a no-op. */
+/**
+ * Whether this step reruns a Command's script. True for a replacement, and for an update unless the Command's `update`
+ * input is `noOpCommand`.
+ */
 function runsAgain({ op, urn, newState }: Step): boolean {
     const updates = op === "update" && newState?.inputs?.["update"] !== noOpCommand;
     return typeOf(urn).startsWith("command:") && (updates || op === "replace" || op === "create-replacement");

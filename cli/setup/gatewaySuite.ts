@@ -10,7 +10,7 @@ import type { Source } from "./source";
 
 /**
  * Builds the Gateway API conformance suite, since upstream publishes no binary, and returns its folder. In offline mode
- * or on platform `local`, the folder also contains the echo server image.
+ * or on platform `local`, the folder also contains the image of the backend that the tests deploy.
  */
 export async function gatewaySuite({ mode }: Source, platform: string): Promise<string> {
     if (!isOnPath("go")) {

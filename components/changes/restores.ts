@@ -16,14 +16,14 @@ export interface Restore {
 /** The initial value, for a cluster that was never restored. */
 export const neverRestored: Restore = { from: "", count: 0, origin: "" };
 
-/** Whether this value of `restoreFrom` requests a restore. An unchanged or removed value does not. */
+/** Whether the user requests an etcd restore, by setting `restoreFrom` to a new, non-empty value (`from`). */
 export function asksForRestore(before: Restore, from: string): boolean {
     return from !== "" && from !== before.from;
 }
 
 /**
- * The restore history to save after this `pulumi up`. Retrying with the same snapshot resumes the restore; a different
- * snapshot starts a new one.
+ * The restore history to save after this `pulumi up`. Retrying a failed update with the same snapshot yields the same
+ * `origin`, so the restore resumes instead of starting over.
  */
 export function restoreAfter(before: Restore, from: string, checksum: string): Restore {
     if (!asksForRestore(before, from)) {
@@ -76,10 +76,13 @@ export function restoreRules(before: RestoredCluster, after: RestoredCluster): s
     ];
 }
 
-/** The label used in place of machine names when an effect applies to every machine. */
+/** The text shown instead of a list of machine names when a change affects every machine. */
 export const allMachines = "all machines";
 
-/** The effect of a restore on the machines and the data. `moved` lists the nodes whose entry in `hosts` changes. */
+/**
+ * Describes to the user what an etcd restore does to the machines and which data is lost. `moved` lists the nodes that
+ * move to a different host in the same update.
+ */
 export function restoreEffect({ clears }: Pick<PlatformTraits, "clears">, moved: readonly string[]): Effect {
     const { dataLost } = dataLoss("controlPlane", clears ? "reused" : "deleted");
     const leftBehind =

@@ -41,9 +41,9 @@ export function namedKubeconfigs(
         name,
         user: pulumi.interpolate`kubeconfig:${name}:${idOf(name, "granted").hex}`,
     }));
-    // Each kubeconfig's user name contains a RandomId. When a kubeconfig is removed, regenerate its RandomId instead of
-    // deleting it, because Pulumi deletes resources only at the end of a successful update. If the old ID survived a
-    // failed update, re-adding the kubeconfig would restore access for the revoked certificate.
+    // A kubeconfig that is removed and later re-added must get a new user name, or its revoked certificate would work
+    // again. The user name contains a RandomId, so regenerate that ID on removal. Deleting the ID would not be enough,
+    // because Pulumi skips deletions if the update fails.
     const revoked = [...existingResources]
         .flatMap((resource) => (resource.startsWith(idPrefix) ? resource.slice(idPrefix.length) : []))
         .filter((name) => !entries.some((entry) => entry.name === name))
@@ -73,7 +73,7 @@ function issueKubeconfig(
     group: pulumi.Resource,
 ): pulumi.Output<string> {
     const resource = `${prefix}kubeconfig-${name}`;
-    // These inputs exist only to be shown in previews and by `npm run review`.
+    // `rights` and `days` are passed as inputs only so that `pulumi preview` and `npm run review` show them.
     const parent = new pulumi.ComponentResource(
         "kubeadm:index:Kubeconfig",
         resource,
@@ -101,8 +101,8 @@ function issueKubeconfig(
 
 /** Generates a new private key when the user name changes, because the previous user still has the old key. */
 function newKeyFor(user: pulumi.Output<string>): pulumi.ResourceTransformation {
-    // The user name is unknown if `--target` skips a new kubeconfig. In that case use null, because Pulumi accepts an
-    // unknown `replacementTrigger` only in a preview.
+    // Pulumi rejects an unknown `replacementTrigger` outside a preview, so pass null instead. This happens when
+    // `pulumi up --target` skips creating the RandomId that is part of the user name.
     const replacementTrigger = resolveOutputs(user).then((value) =>
         pulumi.isUnknown(value) && !pulumi.runtime.isDryRun() ? null : value,
     );

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Removes any stale etcd member at this machine's address, then adds the machine as a learner (a non-voting member).
-# When called with the argument `delete`, it waits until etcd has a quorum without the member, then removes the member.
+# Adds this machine to etcd as a learner (a non-voting member), after removing any stale member at its address.
+# With the argument `delete`, removes this machine from etcd instead, once the other members can keep the quorum.
 : "${ADDRESS:?}" "${IDENTITY:?}"
 
 main() {

@@ -7,8 +7,8 @@ const dockerHub = "registry-1.docker.io";
 const dockerHubNames = [dockerHub, "docker.io", "index.docker.io", "registry.hub.docker.com", "hub.docker.com"];
 
 /**
- * Converts registry credentials to containerd's TOML settings. JSON string quoting is also valid in TOML. containerd
- * sends credentials only to the registry that they belong to. containerd 2.4 will remove these settings.
+ * Renders registry credentials as containerd's per-registry `auth` settings, which containerd 2.4 will remove.
+ * Values are quoted with JSON.stringify, whose output is also valid TOML.
  */
 export function loginSettings(logins: RegistryLogins): string {
     const hubLogin = dockerHubNames.map((name) => logins[name]).find((login) => login !== undefined);
@@ -24,8 +24,8 @@ export function loginSettings(logins: RegistryLogins): string {
 }
 
 /**
- * The input variables of the script containerd-settings.sh. The arguments are the cluster's settings, the pool's
- * settings and the registry credentials, each as TOML or empty.
+ * Builds the variables for containerd-settings.sh. Each argument is a TOML fragment: the cluster's settings, the pool's
+ * settings or the registry credentials. Empty fragments are skipped.
  */
 export function containerdValues(...settings: readonly string[]): Readonly<Record<string, Value>> {
     // Declare version 3, like the main config.toml. containerd treats a file without `version` as version 1.

@@ -6,8 +6,8 @@ ready_limit_seconds=300
 
 main() {
   one_at_a_time
-  # Do nothing on `update`, which Pulumi runs when only the SSH settings changed. A change to this script or its
-  # variables replaces the resource, and so runs `create`.
+  # Pulumi passes `update` when only the SSH settings changed, so there is nothing to do. If this script or its
+  # variables change, Pulumi replaces the Command resource instead of updating it.
   [[ ${1:-} != update ]] || return 0
   wait_for_api
   phase "setting labels and taints"
@@ -24,7 +24,7 @@ reconcile_labels_and_taints() {
   local machine labels taints present
   wait_for 60 "the Node object" node_records ||
     fail "there is no Node named $NODE" "the kubelet never registered" "look at journalctl -u kubelet on the machine"
-  # Pick the node's line, because the output may also contain warnings.
+  # wait_for saved the output of node_records in LAST_SEEN. Use grep to drop any kubectl warnings from it.
   IFS='|' read -r _ labels taints present machine < <(grep "^$NODE|" <<<"$LAST_SEEN")
   [[ $machine == "$IDENTITY" ]] || kubectl annotate --overwrite node "$NODE" "pulumi-kubeadm/machine=$IDENTITY" >/dev/null
   change_set label "$(printf '%s\n' "${LABELS[@]}")" "$labels"

@@ -20,7 +20,7 @@ export const defaultSource: GenerationSource = { algorithm: "ECDSA-P256", given:
 /** The key rotation state of a cluster whose keys have never been rotated. */
 export const neverRotated: Rotation = { version: 1, phase: "finish" };
 
-/** A phase of a key rotation. `count` is how many times the cluster has changed phase so far. */
+/** A key rotation's version and phase, plus the total number of phase changes so far (`count`). */
 export interface CountedRotation extends Rotation {
     readonly count: number;
 }
@@ -41,8 +41,8 @@ export interface RotationRecord {
 }
 
 /**
- * The key algorithm and user-supplied keys of each PKI version, plus the progress of the key rotation. This type
- * describes both the saved and the desired state.
+ * Describes the cluster's keys, either as saved or as desired. `sources` maps each PKI version to the inputs for
+ * creating its keys. `record` is the progress of the key rotation.
  */
 export interface KeyPlan {
     readonly sources: ReadonlyMap<number, GenerationSource>;
@@ -50,7 +50,7 @@ export interface KeyPlan {
     readonly record?: RotationRecord | undefined;
 }
 
-/** A sequence number for ordering the phases of key rotations: each phase is one higher than the phase before it. */
+/** Converts a version and phase to one number, for comparing progress. The number grows by one with each phase. */
 export function positionOf({ version, phase }: Rotation): number {
     return version * phases.length + phases.indexOf(phase);
 }

@@ -42,7 +42,8 @@ export class WorkerPool extends pulumi.ComponentResource {
         private readonly args: WorkerPoolArgs,
         opts: pulumi.ComponentResourceOptions,
     ) {
-        // Never change this type. It is part of the workers' URNs, so a change would remove them all from the cluster.
+        // Never change this type token. It is part of the workers' URNs, so Pulumi would delete their resources, which
+        // removes the workers from the cluster.
         super("kubeadm:index:Node", `${name}-pool`, describePool(args.pool, args.config, args.context), opts);
         this.workers = args.nodes.map((node) => new Worker(node, args, this));
     }
@@ -65,10 +66,10 @@ export class WorkerPool extends pulumi.ComponentResource {
             {
                 server: this.args.server,
                 stdin: revisions.apply((all) => formatRevisions(new Map(Object.entries(all)))),
-                // Deriving the trigger from `ids` makes the rollout wait until every join has succeeded or failed. With
-                // `dependsOn`, one failed join would make Pulumi skip the whole rollout.
-                // The trigger is formatted like a Command's ID (a name plus 8 hex digits), so that `npm run review`
-                // ignores its random digits when it compares inputs.
+                // Wait for the joins through this trigger. With `dependsOn`, one failed join would make Pulumi skip the
+                // whole rollout.
+                // The checksum comes from random IDs, so `npm run review` must ignore it. The review does so for any
+                // value that looks like a Command's ID: a name plus 8 hex digits.
                 triggers: [pulumi.output(ids).apply((all) => `${this.name}-rollout${checksum(all).slice(0, 8)}`)],
                 run: async (signal) => {
                     await this.rollOut(await ids, await resolveKnown(revisions), signal);

@@ -2,7 +2,10 @@ import type { ClusterConfig } from "../clusterConfig";
 import { filesFolder, filesVolume, normalizePath } from "../staticPodFiles";
 import { staticPods } from "../values/staticPods";
 
-/** Checks that `controlPlaneFiles` has plain file names, and that no extra volume conflicts with its mount. */
+/**
+ * Checks that the keys of `controlPlaneFiles` are file names, not paths. Also checks that `extraVolumes` does not use
+ * the volume name or mount path reserved for those files.
+ */
 export function controlPlaneFileRules({ controlPlaneFiles, extraVolumes }: ClusterConfig): string[] {
     const files = Object.keys(controlPlaneFiles);
     const hiding = staticPods.filter((pod) =>

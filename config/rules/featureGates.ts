@@ -6,7 +6,7 @@ import { firstProblem } from "./checks";
 
 type Gates = Readonly<Record<string, Json>>;
 
-/** Selects the list of known feature gates to validate against. */
+/** The Kubernetes version and component details that determine which feature gates are valid. */
 export interface GateScope {
     readonly version: string;
     /** Which feature gates are valid: those of Kubernetes ("gates") or etcd ("etcdGates"). @default "gates" */

@@ -14,8 +14,8 @@ export const containerdEndpoints = [
 const pki = "/etc/kubernetes/pki";
 
 /**
- * The values of the flags that this program or kubeadm manages (`ownFlags`). A user may set such a flag only to this
- * same value. Omits flags whose value differs between nodes.
+ * The required value of each flag that this program or kubeadm sets (`ownFlags`). Validation rejects any other value
+ * from the user. Flags whose value differs between nodes are not listed.
  */
 export function requiredFlags(config: ClusterConfig): Record<ExtraArgsKey, Readonly<Record<string, string | boolean>>> {
     const shared = {
@@ -98,14 +98,14 @@ function kubeconfigFlags(path: string): Record<string, string> {
 }
 
 /**
- * Maps each field that this program or kubeadm manages to the values that a user may give it. Each of these values has
- * the same effect as omitting the field. Kubernetes treats an empty string as "not set".
+ * Maps a field path, such as `authorization.mode`, to the values that validation accepts. An empty string means "not
+ * set" to Kubernetes.
  */
 export type RequiredFields = Readonly<Record<string, readonly Json[]>>;
 
 /**
- * Lists the kubelet and kube-proxy fields whose values are fixed. Maps each field path, such as `authorization.mode`,
- * to the values that validation accepts.
+ * The kubelet and kube-proxy fields that this program or kubeadm manages. Users may not change them, so only values
+ * that are equivalent to omitting the field are accepted.
  */
 export function requiredFields(config: ClusterConfig): Record<"kubelet" | "kubeProxy", RequiredFields> {
     return {

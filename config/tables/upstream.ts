@@ -10,8 +10,8 @@ import type { ExtraArgsKey } from "./ownFlags";
 export const tablesFolder = join(packageRoot, "config", "tables", "generated");
 
 /**
- * The value type of each generated table. Tables of flags or fields map a name to its type, such as "int32". Tables of
- * feature gates map a name to its default, prefixed with "locked-" if the gate cannot be changed.
+ * What each generated table stores about a name. For a flag or field, it is the data type, such as "int32". For a
+ * feature gate, it is the default, such as "true", or "locked-true" if the gate cannot be changed.
  */
 type Tables = Record<ExtraArgsKey | "kubeletExtraArgs" | "kubelet" | "kubeProxy", Kind> &
     Record<"gates" | "etcdGates", `${"" | "locked-"}${boolean}`>;
@@ -27,8 +27,8 @@ export type NameList =
     | "tlsVersions";
 
 /**
- * The format of generated/1.N.json, for example `{gates: {true: ["GateA GateB"]}}`. That example lists two feature
- * gates, separated by a space, that default to true.
+ * The format of generated/1.N.json. Names are grouped by value and separated by spaces. For example,
+ * `{gates: {true: ["GateA GateB"]}}` means that both feature gates default to true.
  */
 type TableFile = Record<keyof Tables | "names", Record<string, string[]>>;
 
@@ -36,7 +36,7 @@ const files = new Map<string, TableFile>();
 
 /** The flags, fields or feature gates of a Kubernetes version. Nested fields are written with dots. */
 export function tableOf<Name extends keyof Tables>(name: Name, version: string): ReadonlyMap<string, Tables[Name]> {
-    // The cast is safe: each key of a generated table is a value type ("int32") or a feature gate default ("true").
+    // The file maps each value to its names (see `TableFile`), so the cast is safe. Invert it to look up by name.
     const groups = Object.entries(fileOf(version)[name]) as [Tables[Name], string[]][];
     return new Map(groups.flatMap(([group, lines]) => wordsIn(lines).map((word) => [word, group] as const)));
 }

@@ -23,8 +23,8 @@ export function upgradeFindings(to: string, facts: Facts, described: Described, 
             ? `${name} runs etcd ${version}, and at least ${etcdMinimum} is required; run npm start before you change kubernetesVersion`
             : [];
     });
-    // Validate the settings against both Kubernetes versions, and report only errors that are new with `to`. The others
-    // are false alarms: the settings are read from the stack outputs, which omit secrets such as `files`.
+    // Ignore validation errors that also occur with the current Kubernetes version. They are false alarms, because the
+    // settings come from the stack outputs, which omit secret values.
     const withoutVersions = (text: string): string => text.replaceAll(/\b1\.\d+[\w.-]*/g, "");
     const known = settingProblems(facts, from).map(withoutVersions);
     const settings = settingProblems(facts, to).filter((text) => !known.includes(withoutVersions(text)));

@@ -13,7 +13,7 @@ function canRunAddons({ isReady, isSchedulable, taints }: NodeObject): boolean {
     return isReady && isSchedulable && taints.every((key) => key === "node-role.kubernetes.io/control-plane");
 }
 
-/** Reports addon pods that are unscheduled, or not ready on a Ready node. */
+/** Reports addon pods that are unscheduled or not ready. Ignores pods on NotReady nodes. */
 export const addonRule: Rule = (_described, { api, at }) => {
     const { nodes = [], addonPods = [] } = valueOf(api) ?? {};
     const notReady = nodes.filter(({ isReady }) => !isReady).map(({ name }) => name);

@@ -4,7 +4,8 @@
 : "${RELEASE:?}" "${NAMESPACE:?}" "${ARCHIVE?}" "${VALUES[@]:?}" "${FLAGS[@]:?}" "${KUBECONFIG_TEXT:?}"
 
 programs=/usr/local/lib/pulumi-kubeadm/helm-$RELEASE
-# Helm's home directory, on tmpfs. It holds the kubeconfig, which cannot be a pipe because Helm reads it more than once.
+# Helm's home directory. It is on tmpfs because it holds the kubeconfig. Helm reads the kubeconfig more than once, so it
+# needs a real file.
 home=/run/pulumi-kubeadm-helm-$RELEASE
 
 main() {
@@ -13,7 +14,7 @@ main() {
   trap 'rm --recursive --force "$programs" "$home"' EXIT
   put_file "$home/kubeconfig" 0600 "$KUBECONFIG_TEXT"
   phase "downloading Helm and the chart"
-  # one_at_a_time locks out other scripts on this machine. Use a subshell to release the lock after the downloads.
+  # one_at_a_time takes a lock until the shell exits. Use a subshell, so that other scripts wait only for the downloads.
   (one_at_a_time && place_chart "$chart")
   phase "applying the chart"
   # Delete any pending Helm revision that an interrupted run left behind. Helm refuses to upgrade while one exists.
@@ -39,7 +40,8 @@ upgrade() {
     put_file "$home/values-$index.yaml" 0600 "${VALUES[$index]}"
     values+=(--values "$home/values-$index.yaml")
   done
-  # Leave error reporting to the Pulumi program. Discard stdout, because the chart's notes may contain secrets.
+  # Remove the ERR trap, because the Pulumi program reports Helm's errors itself.
+  # Discard Helm's stdout, because the chart's NOTES.txt may print secrets.
   trap - ERR
   HOME=$home NO_PROXY="*" no_proxy="*" "$programs/linux-$(architecture)/helm" upgrade "$RELEASE" "$1" --install \
     --kubeconfig "$home/kubeconfig" --namespace "$NAMESPACE" --reset-values "${FLAGS[@]}" "${values[@]}" >/dev/null

@@ -23,8 +23,9 @@ export interface ChartRelease extends Common {
     /** Sets of Helm values. Later sets override earlier ones. */
     readonly values: readonly Readonly<Record<string, unknown>>[];
     /**
-     * Skips two checks for Cilium. An existing Helm release is upgraded even if it lacks the `ownerKey` label. A chart
-     * from a mirror need not match the pinned checksum, because the mirror may have repackaged it.
+     * Set only for Cilium's chart. It has two effects:
+     * - An existing Helm release is upgraded even if it is not labeled as installed by pulumi-kubeadm.
+     * - A chart from a mirror need not match the pinned checksum, because the mirror may have repackaged it.
      */
     readonly isCilium?: true;
 }
@@ -36,16 +37,19 @@ export interface ManifestRelease extends Common {
     readonly overrides?: readonly Override[];
     /** Kinds that are never deleted, in addition to CRDs, namespaces, PVCs and PVs. */
     readonly retainedKinds?: readonly string[];
-    /** If someone else has already installed one of the objects, skip this addon instead of failing. */
+    /** Skip this addon instead of failing if one of its objects already exists and was installed by someone else. */
     readonly yieldsToOthers?: true;
-    /** The IngressClass or StorageClass to mark as default on installation, unless the cluster has a default. */
+    /** The addon's IngressClass or StorageClass. It becomes the default on installation if the cluster has none. */
     readonly defaultClass?: DefaultClass;
 }
 
 export interface DefaultClass {
     readonly kind: "IngressClass" | "StorageClass";
     readonly name: string;
-    /** Extra overrides to apply if the cluster also has another IngressClass (or StorageClass). */
+    /**
+     * Changes to the addon's objects that apply only if this class is not the only one of its `kind` in the cluster.
+     * For example, Traefik is then restricted to its own IngressClass.
+     */
     readonly besideOthers?: readonly Override[];
 }
 
@@ -67,8 +71,8 @@ export const builtIn = {
 } as const;
 
 /**
- * The annotation or label that says which addon owns an object. It is an annotation on applied objects, and a label on
- * Helm releases and on the ConfigMaps that store a `ReleaseRecord`.
+ * The metadata key that names the addon that owns an object. Objects from manifests have it as an annotation. Helm
+ * releases and `ReleaseRecord` ConfigMaps have it as a label.
  */
 export const ownerKey = "pulumi-kubeadm/addon";
 export const fieldManager = "pulumi-kubeadm-addon";

@@ -84,9 +84,9 @@ name_check() {
   fi
 }
 
-# Whether the new API server manifest has a different image. If so, certificates are renewed, as in `kubeadm upgrade`.
-# False if the installed manifest is missing: an earlier run has then renewed the certificates already, and was
-# interrupted while restarting the API server.
+# Whether this run changes the API server's image. The caller then renews the certificates, as `kubeadm upgrade` does.
+# A missing manifest means that an earlier run was interrupted while restarting the API server. That run has already
+# renewed the certificates, so return false.
 changes_version() {
   [[ -e $manifests/kube-apiserver.yaml ]] || return 1
   [[ $(grep ' image: ' "$manifests/kube-apiserver.yaml") != "$(grep ' image: ' "$described/kube-apiserver.yaml")" ]]

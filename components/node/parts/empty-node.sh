@@ -8,7 +8,7 @@ drain_node() {
   phase "draining the node"
   mark_drained "$1" || fail "$NODE could not be marked as drained" "the API server does not answer" "see the API server's log"
   wait_for "$drain_limit_seconds" "the pods of $NODE to be evicted" drain && return
-  # Uncordon in a subshell, so that the failure report below still shows the phase "draining the node".
+  # uncordon_node calls `phase`. Run it in a subshell, so that the error below is reported under "draining the node".
   (uncordon_node) || echo "$NODE: could not be uncordoned" >&2
   explain_drain
 }
@@ -52,7 +52,8 @@ explain_drain() {
   fail "the drain of $NODE timed out: ${LAST_SEEN:-no output}" "a pod cannot be evicted" "see kubectl's output above"
 }
 
-# pods_in EXPRESSION: runs the sed EXPRESSION on kubectl's last output, and prints the unique "namespace pod" lines.
+# pods_in EXPRESSION: prints the pods named in the output of the last `kubectl drain`, each once.
+# EXPRESSION is a sed command that turns an error line into "namespace pod".
 pods_in() {
   sed --quiet --regexp-extended "$1" <<<"$LAST_SEEN" | sort --unique
 }

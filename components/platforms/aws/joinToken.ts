@@ -7,8 +7,8 @@ const joinToken = new Script("components/platforms/aws/join-token.sh", "aws-api.
 const installJoinToken = new Script("components/platforms/aws/install-join-token.sh", "timer.sh");
 
 /**
- * The lifetime of a join token. A new one is published every 30 minutes, so this leaves time to recover from a failed
- * run.
+ * The lifetime of a join token. It is twice the 30-minute publishing interval, so the current token stays valid for a
+ * while if publishing the next one fails.
  */
 const tokenMinutes = 60;
 
