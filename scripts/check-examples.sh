@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Type-checks the programs in docs/clouds against this project's npm tarball, in a temporary folder. The cloud SDKs are
-# not installed in this project, because Pulumi would download their plugins for every cluster.
+# Type-checks the programs in docs/clouds against this project's npm tarball.
+# Their cloud SDKs are installed in a temporary folder. If they were in this project's node_modules, Pulumi would
+# download their plugins for every cluster.
 set -o errexit -o nounset -o pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."

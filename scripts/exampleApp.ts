@@ -71,8 +71,8 @@ async function run(action: "up" | "destroy", stack: Stack, settings: string, sou
 }
 
 /**
- * Warns that the example app will use the admin kubeconfig, because the config key `kubeconfigs` has no entry `app`.
- * Throws instead if the cluster's stack exports no admin kubeconfig, or if the app is already deployed with that entry.
+ * Called when the config key `kubeconfigs` has no entry `app`. Warns that the example app falls back to the admin
+ * kubeconfig. Throws if the stack exports no admin kubeconfig, or if an earlier deployment used the `app` kubeconfig.
  */
 function reportMissingEntry(cluster: Stack, { kubeconfig }: Outputs): void {
     const remedy = `set kubeconfigs: {app: {role: edit, namespaces: [default]}} in Pulumi.${cluster.name}.yaml, and run npm start`;

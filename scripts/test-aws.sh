@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Creates, changes and destroys an AWS cluster based on Pulumi.staging.yaml. This costs money. With --clean, only
-# destroys what an earlier run left behind, for example after a crash.
+# Creates, changes and destroys an AWS cluster based on Pulumi.staging.yaml.
+# This costs money. With --clean, only destroys what an earlier run left behind, for example after a crash.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/test-aws/account.sh
 source "$(dirname "${BASH_SOURCE[0]}")/test-aws/account.sh"
@@ -89,8 +89,8 @@ clean_up() {
   [[ ! -e $RUN/unfinished ]] || exit 1
 }
 
-# Starts keeper.sh (the test and its cleanup) in the background, and follows its log. keeper.sh watches this script's
-# lock on $RUN/awaited, and starts cleaning up if this script is interrupted or killed.
+# Starts keeper.sh, which runs the test and its cleanup, in the background and follows its log. This script holds a lock
+# on $RUN/awaited. Interrupting or killing it releases the lock, which tells keeper.sh to clean up.
 await_keeper() {
   local from
   from=$(($(wc --bytes <"$RUN/log") + 1))

@@ -20,8 +20,8 @@ export interface SplitPreview {
     /** The KubeadmCluster components, sorted by name. */
     readonly components: readonly ClusterPreview[];
     /**
-     * The cluster that is configured in Pulumi.STACK.yaml rather than as a KubeadmCluster component. It has no planned
-     * operations (`steps`) if the stack uses such components.
+     * The cluster that is configured in Pulumi.STACK.yaml. Its `steps` are empty if the stack declares its clusters as
+     * KubeadmCluster components instead.
      */
     readonly program: ClusterPreview;
     /** Planned operations on resources that the user declared alongside the KubeadmCluster components. */
@@ -100,8 +100,8 @@ function findComponent(
             return nameOf(each);
         }
     }
-    // The chain of parents is broken, for example because an alias changed a URN. Match by the longest name prefix
-    // instead: `prod-eu-worker-1` belongs to the cluster `prod-eu`, not to `prod`.
+    // No KubeadmCluster was found among the parents, for example because an alias changed a URN. Fall back to the
+    // longest name prefix: `prod-eu-worker-1` belongs to the cluster `prod-eu`, not to `prod`.
     const matching = names.filter((name) => nameOf(urn).startsWith(`${name}-`));
     return matching.sort((one, other) => other.length - one.length)[0];
 }

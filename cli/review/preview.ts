@@ -84,7 +84,7 @@ export function nameOf(urn: string): string {
 /** Matches the Pulumi component types that represent a machine or a worker pool. */
 export const machineTypes = /^kubeadm:index:(Node|EtcdMember|LoadBalancer)$/;
 
-/** The machine name in a Pulumi component's URN. `prod-load-balancer-1` is shortened to `load-balancer-1`. */
+/** The machine name in a component's URN. Only load balancer names have their cluster prefix removed. */
 export function machineOf(urn: string): string {
     const [balancer = "load-balancer"] = /load-balancer(-\d+)?$/.exec(nameOf(urn)) ?? [];
     return typeOf(urn) === "kubeadm:index:LoadBalancer" ? balancer : nameOf(urn);

@@ -70,8 +70,8 @@ export async function pulumiOutput(stack: Stack, args: readonly string[], input?
 
 /** Sets the environment variables that Pulumi needs to run this project. */
 export function setProgramEnvironment(stack?: Pick<Stack, "file">): void {
-    // Raise Pulumi's parallelism. The Command for one node may wait for that of another node, so both must run at once.
-    // The default of 4 parallel operations per CPU can be too low for that.
+    // Raise Pulumi's parallelism, because one node's script may wait for another node's script, so both must run at
+    // once. The default of 4 operations per CPU can be too low.
     process.env["PULUMI_PARALLEL"] ||= "64";
     // Hide the user's SSH agent, or its keys would be offered to the machines along with the stack's own key.
     if (stack === undefined || configuredLogin(stack) === "key") {

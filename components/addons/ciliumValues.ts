@@ -26,7 +26,7 @@ export function ciliumValues(config: ClusterConfig, endpoint: string): Record<st
         k8sServiceHost: host,
         k8sServicePort: String(port),
         kubeProxyReplacement: config.kubeProxyMode === "none",
-        // With kube-proxy, Cilium does not implement hostPorts, so chain the portmap plugin.
+        // Cilium implements hostPorts only when it replaces kube-proxy. Otherwise, chain the portmap CNI plugin.
         ...(config.kubeProxyMode === "none" ? {} : { cni: { chainingMode: "portmap" } }),
         // Lets pods prefer the CoreDNS pod on their own node.
         loadBalancer: { serviceTopology: true },

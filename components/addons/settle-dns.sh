@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Deploys CoreDNS to every node, then waits until CoreDNS and each changed addon have a ready pod.
-# Pods that cannot be scheduled cause a warning, not a failure.
+# Adds a CoreDNS DaemonSet alongside kubeadm's CoreDNS Deployment, so that each node has a local DNS server.
+# Then waits until CoreDNS and each changed addon have a ready pod. Unschedulable pods cause only a warning.
 : "${NODE_DNS?}"
 
 dns_limit_seconds=300
@@ -14,8 +14,9 @@ main() {
   wait_for_changed_addons
 }
 
-# Runs CoreDNS on every node, as the DaemonSet node-dns. Its pod template is copied from kubeadm's CoreDNS Deployment
-# and patched with $NODE_DNS. If the user has deleted that Deployment, the DaemonSet is deleted too.
+# Applies the DaemonSet node-dns, which runs an extra CoreDNS pod on every node. Its pod template is copied from
+# kubeadm's CoreDNS Deployment and patched with $NODE_DNS. If the user has deleted that Deployment, the DaemonSet is
+# deleted too.
 reconcile_node_dns() {
   local deployment manifest budget=""
   deployment=$(kubectl --namespace kube-system get deployment coredns --ignore-not-found --output 'jsonpath={.spec.replicas} {.spec.template}')
@@ -62,8 +63,8 @@ dns_is_ready() {
 # reach the API server's Service.
 explain_dns() {
   local seen=$LAST_SEEN broken
-  # Only warn if the scheduler reports that the pods fit on no node. If they have neither a node nor such a report, the
-  # scheduler is down, so fail below.
+  # If the scheduler has marked the pods as unschedulable, print a warning and succeed. Every other case fails below,
+  # including pods that no scheduler has processed.
   if [[ $seen == *" on : "[0-9]* && $seen != *" on "[a-z0-9]* ]]; then
     echo "$NODE: DNS is unavailable, because the CoreDNS pods cannot be scheduled: ${seen%%$'\n'*}"
     return

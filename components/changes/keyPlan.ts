@@ -13,9 +13,9 @@ export interface SavedKeys extends KeyPlan {
 }
 
 /**
- * Decides which sets of cryptographic keys an update uses. Each key rotation creates a new set. The settings `pki` and
- * `keyAlgorithm` matter only when a set is created, so removing them later changes nothing. If `rotation` is not set,
- * the cluster uses the keys from its last finished rotation.
+ * Decides which versions of the cluster's keys this `pulumi up` uses. Each key rotation creates a new version. Without
+ * the `rotation` setting, the cluster uses the version from its last finished rotation.
+ * The settings `pki` and `keyAlgorithm` apply only when a version is created, so removing them later changes nothing.
  */
 export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved: KeyPlan): KeyPlan {
     const { to: { count, ...from } = { ...neverRotated, count: 0 } } = saved.record ?? {};
@@ -35,8 +35,8 @@ export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved:
 }
 
 /**
- * Reports a `pki` or `keyAlgorithm` setting that has changed since the cluster's newest keys were created. If this
- * update creates new keys, validates `pki` instead.
+ * Validates the settings `pki` and `keyAlgorithm`, and returns the errors. If the keys already exist, the settings must
+ * match them. If this update creates the keys, `pki` must be valid for new keys.
  */
 export function keySourceRules(config: KeyConfig, saved: SavedKeys, { record }: KeyPlan, now: Date): string[] {
     const { version } = record?.to ?? neverRotated;

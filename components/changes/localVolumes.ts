@@ -38,8 +38,8 @@ export function localClaims({ volumes, nodes, mounts }: Storage, node: string): 
         const requirements = (nodeAffinity?.required?.nodeSelectorTerms ?? [])
             .flatMap(({ matchExpressions = [], matchFields = [] }) => [...matchExpressions, ...matchFields])
             .filter(({ operator }) => operator === "In");
-        // Match the Node's name under any label key, because node-local CSI drivers use their own keys in a volume's
-        // node affinity.
+        // A volume is pinned to this Node if its node affinity names the Node. Ignore the label key, because each
+        // node-local CSI driver uses its own.
         const isPinned = requirements.some(({ values = [] }) =>
             values.some((value) => value === node || value === labels[hostname]),
         );

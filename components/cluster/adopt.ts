@@ -32,7 +32,10 @@ export function firstSnapshots({ machines, context, parent }: PhaseArgs): Remote
         );
 }
 
-/** Annotates the existing Nodes of an adopted cluster. This resource takes the place of `kubeadm init`. */
+/**
+ * Annotates each existing Node with the ID of its machine. When the stack adopts an existing cluster, this runs instead
+ * of `kubeadm init`.
+ */
 export function adoptionRecord({ name, machines, knownNodes, context, parent }: PhaseArgs): RemoteScript {
     const { admin, origin, adminKubeconfig } = context;
     const nodes = machines.filter((machine) => knownNodes.includes(machine.name));

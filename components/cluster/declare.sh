@@ -26,8 +26,8 @@ $(pool_lines)
 RECORD
 }
 
-# with_earlier_names RECORDED: prints the custom node names in NAMES, followed by the names in RECORDED that are no
-# longer configured. The old names are needed to find the pool of a node that is still being removed.
+# with_earlier_names RECORDED: prints NAMES, plus the entries of RECORDED (the list now in the ConfigMap) that are no
+# longer configured. The old entries are needed to find the pool of a node that is still being removed.
 with_earlier_names() {
   local entry entries=("${NAMES[@]}")
   for entry in $1; do
@@ -36,8 +36,8 @@ with_earlier_names() {
   echo "${entries[*]}"
 }
 
-# Fails if the subnets or the DNS domain differ from the running cluster's. The preview makes the same check, but only
-# once the cluster's first `pulumi up` has completed.
+# Fails if the configured subnets or DNS domain differ from the running cluster's. The preview normally catches this,
+# but it cannot if the `pulumi up` that created the cluster did not finish.
 refuse_other_networks() {
   local made line field before
   made=$(kubectl --namespace kube-system get configmap kubeadm-config --output 'jsonpath={.data.ClusterConfiguration}') ||

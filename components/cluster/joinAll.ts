@@ -8,7 +8,7 @@ import { logJoinProgress } from "./joinProgress";
 
 /** The Pulumi resources that must be complete before a node can join the cluster or be updated. */
 export interface JoinOrder extends Omit<JoinArgs, "settlesAfter"> {
-    /** The resources to wait for before using kubectl. Waiting for `dependsOn` implies waiting for these too. */
+    /** The resources to wait for before using kubectl. The inherited `dependsOn` list already depends on them. */
     readonly clusterSteps: readonly pulumi.Resource[];
     /** The pre-upgrade checks. No node is disrupted until they have passed and external etcd has been updated. */
     readonly gate: pulumi.Resource;
@@ -18,7 +18,7 @@ export interface JoinOrder extends Omit<JoinArgs, "settlesAfter"> {
 export interface JoinedNodes {
     /** Depend on these resources to wait until all nodes are Ready. */
     readonly members: readonly pulumi.CustomResource[];
-    /** The resources that Pulumi replaces when a control plane joins or a worker pool changes. */
+    /** Each control plane's `kubeadm join` resource and each worker pool's rollout resource. */
     readonly changes: readonly pulumi.CustomResource[];
 }
 
@@ -31,8 +31,9 @@ export function joinAll(
     { controlPlanes, pools, isUpToDate }: Initialized,
     { gate, runningEtcd, removalMarker, clusterSteps, dependsOn }: JoinOrder,
 ): JoinedNodes {
-    // The resources that a node waits for before it is reconfigured. `step` belongs to the node ahead of it. Skip
-    // `step` if `kubeadm init` just ran with the current configuration, because no node needs reconfiguring then.
+    // Returns the resources that a node waits for before it is reconfigured. `step` is a resource of the previous node,
+    // so that the nodes take turns. It is left out if `kubeadm init` just ran with the current configuration, because
+    // no node needs reconfiguring then.
     const after = (step = gate) => [gate, ...runningEtcd, isUpToDate.then((isFinal) => (isFinal ? gate : step))];
     const joined = controlPlanes.map((node, index) => {
         const ahead = controlPlanes[index - 1];

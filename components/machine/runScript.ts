@@ -1,4 +1,4 @@
-/* Runs scripts from within a `ProgramStep`. */
+/* Runs bash scripts directly from the Pulumi program, on this computer or over SSH. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
@@ -56,7 +56,7 @@ export async function runLocally(text: string, { signal, onLine }: RunOptions): 
                 process.kill(-child.pid);
             }
         } catch {
-            // bash and all its child processes have already exited.
+            // kill() throws if the process group has already exited, which is fine.
         }
     };
     signal.addEventListener("abort", kill);
@@ -98,7 +98,7 @@ export async function runRemotely(run: RemoteRun, options: RunOptions): Promise<
             if (attempt >= known.attempts) {
                 throw new Error(`SSH to ${known.login["LOGIN"] ?? ""} failed: ${error.message}`, { cause: error });
             }
-            // Jitter keeps throttled logins from colliding again.
+            // Randomize the delay, so that logins that sshd throttled together do not all retry at once.
             await setTimeout(retrySeconds * (500 + 1000 * Math.random()), undefined, { signal: options.signal });
         }
     }

@@ -9,9 +9,10 @@ import { text } from "node:stream/consumers";
 export const secretFile = "/dev/fd/3";
 
 /**
- * Runs a program and returns its stdout. On failure, throws an error with the last line of stderr (or curl's error
- * message). The program reads `secret` from `secretFile`, an unlinked file, so nothing stays on disk if the process is
- * killed.
+ * Runs a program and returns its stdout. On failure, throws with curl's error line if stderr has one, otherwise with
+ * the last line of stderr.
+ * The program can read `secret` at the path `secretFile`. The file behind that path is already unlinked, so the secret
+ * does not stay on disk if this process is killed.
  */
 export function run(program: string, args: readonly string[], secret: string): Promise<string> {
     return withFolder(async (folder) => {

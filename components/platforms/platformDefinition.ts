@@ -21,8 +21,8 @@ export interface PlatformDefinition extends PlatformTraits {
      */
     readonly changes: (before: PlatformFacts, after: PlatformFacts, replaced: readonly string[]) => PlatformChanges;
     /**
-     * Assigns a subnet offset (40 for 172.30.0.40) to each node whose IP address does not follow from its name. Nodes
-     * listed in `before` keep their offsets.
+     * Allocates IP addresses to the `workerPools` nodes on platform `local`; other platforms allocate none. Each
+     * address is an offset in the subnet (40 for 172.30.0.40). Nodes listed in `before` keep their addresses.
      */
     readonly assignHosts: (nodes: readonly string[], before: MachineRecords["hosts"]) => MachineRecords["hosts"];
     /**
@@ -33,8 +33,8 @@ export interface PlatformDefinition extends PlatformTraits {
     /** The platform-specific images and files to include in a download mirror. @default none */
     readonly software?: (config: ClusterConfig) => PlatformSoftware;
     /**
-     * Creates the machines. Each must depend on `data`, a placeholder Pulumi resource that is replaced whenever an etcd
-     * snapshot is restored.
+     * Creates the machines. Each must depend on the marker resource `data`, so that restoring an etcd snapshot, which
+     * replaces `data`, also rebuilds the machines.
      */
     readonly create: (
         config: ClusterConfig,
@@ -70,8 +70,8 @@ export interface PlatformChanges {
     /** Error messages for changes that are not allowed, each with a safe alternative. */
     readonly refusals?: readonly string[];
     /**
-     * The changed config keys that alter the API host name in the user's kubeconfig. The API servers then need new
-     * certificates.
+     * Changed config keys that affect the server address in the user's kubeconfig. The API servers need certificates
+     * for the new address.
      */
     readonly operatorKeys?: readonly string[];
     /** Changed config keys that cause the load balancer to be replaced. */

@@ -106,8 +106,7 @@ function fileProblem(
     if (fileFlags[key]?.includes(flag) !== true || !isStatic) {
         return undefined;
     }
-    // The audit log needs a writable mount. `controlPlaneFiles` are mounted read-only, so they do not count for it
-    // below.
+    // The API server writes the audit log, so its path cannot be one of the read-only `controlPlaneFiles`.
     const isWritten = flag === "audit-log-path";
     const userPatches = patchesOf(name, pod === undefined ? patches : { ...patches, [filePatch(pod)]: "" });
     // Skip the check if a patch sets a custom image, since the file may be part of that image.

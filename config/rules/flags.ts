@@ -99,8 +99,8 @@ export function flagProblem(key: FlagKey, flag: string, flags: ExtraArgs, versio
     if (problem !== undefined || flag !== "feature-gates") {
         return problem;
     }
-    // Strip the prefix from feature gates written as "kube:Name=true". It is valid only if every gate in the flag has
-    // it.
+    // Strip the "kube:" prefix from gates written as "kube:Name=true". Kubernetes accepts the prefix only if every gate
+    // in the flag has it.
     const gates = commaSeparated(values);
     const hasPrefix = componentNames[key].startsWith("kube-") && gates.every((gate) => /^\s*kube:/.test(gate));
     return gateFlagProblem(hasPrefix ? gates.map((gate) => gate.replace("kube:", "")) : gates, {

@@ -27,7 +27,7 @@ export function registryMirrorRules({ registryMirrors: mirrors }: ClusterConfig)
     ]);
 }
 
-/** Checks that CA certificates are keyed by host. */
+/** Checks that each key of `registryCas` is a registry host, such as harbor.example.com. */
 export function registryCaRules({ registryCas }: ClusterConfig): string[] {
     return Object.keys(registryCas)
         .filter((registry) => !isRegistry(registry))

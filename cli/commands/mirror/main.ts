@@ -51,7 +51,7 @@ async function readConfig(stack: Stack): Promise<ClusterConfig> {
     }
     requireStackFile(stack);
     refuseMissingState(stack);
-    // If Pulumi is not installed, do not download it from the stack's mirror, which this command has yet to fill.
+    // Download Pulumi if it is missing. Bypass the stack's mirror, because it may still be empty.
     if (!useInstalledPulumi()) {
         await useToolchain(await chooseSource({ ...readSummary(stack, ""), mirror: "" }));
     }

@@ -1,8 +1,8 @@
 import { nameOf, type Preview, typeOf } from "../../review/preview";
 
 /**
- * The resources that `pulumi up` would change for reasons other than a repair. Ignores Command resources that would
- * only rerun with the same script and values, since an interrupted repair leaves such reruns pending.
+ * Lists the resources that `pulumi up` would change even without a repair. A Command that would only rerun an unchanged
+ * script is not listed, because an interrupted repair can leave such a rerun pending.
  */
 export function pendingChanges({ steps, plan }: Preview): string[] {
     const changes = steps.filter(({ op, urn }) => {
@@ -27,7 +27,7 @@ export function pendingChanges({ steps, plan }: Preview): string[] {
 }
 
 /**
- * Matches the Pulumi Command resources that a repair may replace in order to rerun their scripts, directly or through
- * `triggers`. Other Commands are not safe to replace, because their delete script could remove a node.
+ * Matches the Commands whose scripts a repair may rerun, which it does by having Pulumi replace them. Other Commands
+ * are not safe to replace, because their delete script could remove a node.
  */
 const rerunnable = /-(prepare|settle|membership|rollout|haproxy|address|declare|dns|apply|start|serve|install)$/;

@@ -66,8 +66,8 @@ export function adminClient(
             KUBECONFIG_TEXT,
         });
     const downloading = (files: readonly PinnedFile[]): Values => ({
-        // Scripts with the same NODE value share a lock. Set it to the machine's name, so that only one script at a
-        // time downloads files on that machine.
+        // Scripts take a lock named after NODE. Use the machine's name here, so that only one script at a time
+        // downloads files on that machine.
         NODE: admin.name,
         PINS: files.map(({ sha256 }) => sha256),
         ...downloadValues({ ...access, downloads: [...helmDownloads, ...fileDownloads(files)] }),

@@ -4,7 +4,7 @@
 
 readonly size_key=pulumi-kubeadm/size
 readonly turn_key=pulumi-kubeadm/turn
-# The lifetime of the restart lock, in case its holder is killed. It is long enough to restart etcd and roll back.
+# The lock expires after this time, in case its holder is killed. This is long enough to restart etcd and roll back.
 readonly turn_seconds=420
 
 # Takes the lock that allows an etcd member to restart or leave, but only if etcd keeps its quorum without this member.

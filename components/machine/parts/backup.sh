@@ -37,8 +37,8 @@ disable_schedule() {
   remove_timer "$snapshot_unit"
 }
 
-# snapshot_before CHANGE CHECK...: takes an etcd snapshot before a risky change. Skipped if the health check command
-# CHECK fails, so that an unhealthy member can still be repaired.
+# snapshot_before CHANGE CHECK...: takes an etcd snapshot labelled "before-CHANGE". CHECK... is a command that checks
+# the member's health. If it fails, the snapshot is skipped, so that it cannot block the repair of the member.
 snapshot_before() {
   if ! "${@:2}" >/dev/null 2>&1; then
     echo "$NODE: the etcd member is not healthy; skipping the snapshot"

@@ -2,8 +2,8 @@
 # Renews control plane certificates that have already expired, for example after a year without a `pulumi up`.
 # All control planes renew in parallel: etcd and the API are down, so a rolling renewal cannot be coordinated.
 : "${ADDRESS:?}"
-# The date of the latest certificate renewal. The script never reads it. When a renewal is due, the date changes, which
-# makes Pulumi rerun the script.
+# RENEWAL is only a trigger. It is a date that changes when a certificate renewal is due, which makes Pulumi rerun the
+# script.
 : "${RENEWAL?}"
 # The API server's client certificate for external etcd. Empty with stacked etcd.
 : "${ETCD_CLIENT_CERTIFICATE?}"

@@ -10,8 +10,8 @@ export KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl
 kubectl_options=(--kubeconfig /etc/kubernetes/admin.conf --request-timeout 30s)
 kubectl() { command kubectl "${kubectl_options[@]}" "$@"; }
 
-# Whether this machine has joined. The marker file is written after kubeadm succeeds. It is under /etc/kubernetes, so
-# deleting that folder also deletes the marker.
+# Whether this machine has joined the cluster, judged by a marker file that is written after kubeadm succeeds. The
+# marker is in /etc/kubernetes, so a machine no longer counts as joined once that folder is wiped.
 is_member() {
   [[ -e $state_folder/member ]]
 }
@@ -47,7 +47,7 @@ clear_leftovers() {
   # Remove flannel's subnet file and the bridge: pods cannot start while these still have the previous podCIDR.
   rm --recursive --force /run/flannel
   [[ ! -e /sys/class/net/cni0 ]] || ip link delete cni0
-  # Ignore the error if the directory is a mount point, which can only be emptied.
+  # If /var/lib/etcd is a mount point, rm empties it and then fails to remove it. Ignore that error.
   rm --recursive --force /var/lib/etcd 2>/dev/null || true
   # containerd can crash while kubeadm reset removes containers. systemd restarts it after 2 s.
   wait_for 60 "containerd to answer" ctr version ||

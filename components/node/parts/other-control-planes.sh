@@ -34,8 +34,8 @@ wait_for_quorum() {
       "repair or replace that machine, then run \`pulumi up\` again"
 }
 
-# Whether etcd has all its configured voters, and the other voters are healthy. A missing voter means that another
-# control plane is being replaced.
+# Whether etcd has the configured number of voting members, and those on the other nodes are healthy. It has fewer while
+# another control plane is being replaced.
 quorum_survives_restart() {
   local declared voters others
   others_are_healthy || return 1

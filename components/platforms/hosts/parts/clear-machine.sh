@@ -84,8 +84,8 @@ reset_node() {
   remove /etc/kubernetes/{manifests,pki,pulumi-kubeadm-encryption,tmp} /etc/kubernetes/{admin,super-admin,kubelet,bootstrap-kubelet,controller-manager,scheduler}.conf
   remove_state
   remove /var/lib/kubelet /var/log/pods /var/log/containers
-  # Delete etcd's data only if pulumi-kubeadm installed etcdutl here, which it does not do on workers. Any /var/lib/etcd
-  # on a worker belongs to something else.
+  # Delete /var/lib/etcd only if pulumi-kubeadm set up etcd here, which the marker file for etcdutl shows. On a worker,
+  # that directory would belong to other software.
   ! has_record etcdutl || remove /var/lib/etcd
   remove_pod_network
   remove /etc/containerd/config.toml /etc/containerd/pulumi-kubeadm{,.new,.before} /var/lib/containerd /run/containerd
@@ -155,8 +155,8 @@ remove_nft_tables() {
   done
 }
 
-# remove_iptables_chains COMMAND: deletes Kubernetes' rules and chains one by one. Other rules are kept, even those that
-# another program adds in the meantime.
+# remove_iptables_chains COMMAND: deletes Kubernetes' rules and chains. COMMAND is iptables or ip6tables. The tables are
+# not rewritten as a whole, because that would lose rules that another program adds in the meantime.
 remove_iptables_chains() {
   local removals
   command -v "$1-save" >/dev/null || return 0
