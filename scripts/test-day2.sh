@@ -1,14 +1,15 @@
 #!/usr/bin/env bash
-# Prepares this computer as `npm start` does, then runs the named day-two scenarios (files in
-# test/e2e/scenarios/dayTwo). The default, `lifeCycle`, fits into a CI run on a slow machine. --all runs every scenario
-# that has not passed with the current source files; see docs/releasing.md.
-#   E2E_KILLS   selects the points at which the tests kill `pulumi up`. There are ten, each tested in a separate run.
-#               E2E_KILLS=2 (the default) tests the first two, and E2E_KILLS=4-10 tests points 4 to 10.
+# Runs the named day-two e2e scenarios, which are files in test/e2e/scenarios/dayTwo.
+# It first prepares this computer as `npm start` does. The default scenario, `lifeCycle`, is short enough for CI.
+# --all runs every scenario that has not passed with the current source files; see docs/releasing.md.
+#   E2E_KILLS   Some tests kill `pulumi up` at one of ten points, then check that a rerun recovers. This selects the
+#               points: 2 (the default) means the first two, and 4-10 means points 4 to 10.
 #               The upgrade test uses all ten points during a single upgrade.
 #               In the scenario `deadMachine`, E2E_KILLS is the number of times each machine is killed (default 1).
-#   E2E_YEARS   how many times the scenario `years` repeats its changes.
-#   E2E_KEEP=1  `adoptOwn` and `adoptKubeadm` keep their machines and stack, so that mocha's --grep can resume them.
-#   E2E_KVM=1   virtual machines use KVM instead of emulation.
+#   E2E_YEARS   How many times the scenario `years` repeats its changes.
+#   E2E_KEEP=1  Keep the machines and stack of the scenarios `adoptOwn` and `adoptKubeadm`, so that a later run can
+#               continue with the tests selected by mocha's --grep.
+#   E2E_KVM=1   Run virtual machines with KVM instead of emulation.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/runners.sh
 source "$(dirname "${BASH_SOURCE[0]}")/runners.sh"

@@ -12,8 +12,8 @@ export const observedNote: Finding = {
 const changesNodes = /npm (start|run repair|run reboot)|\breplac|member remove|delete node/;
 
 /**
- * Adapts a finding for a cluster whose nodes pulumi-kubeadm must not change (`adoption: observe`). Removes the
- * automatic fixes, and truncates the advice at the first instruction that would change a node.
+ * Rewrites a health check finding for `adoption: observe`, in which pulumi-kubeadm must not change any node. Drops the
+ * automatic fixes. Advice that would change a node, and all advice after it, becomes "fix this by hand".
  */
 export function withManualAdvice({ severity, section, subject, what, repair }: Finding): Finding {
     const clauses = repair.split("; ");

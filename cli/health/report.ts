@@ -82,7 +82,7 @@ export interface Disk extends Readonly<Record<"bytes" | "freeBytes" | "inodes" |
     readonly mount: string;
 }
 
-/** When this computer asked for a report and when it got it, in milliseconds. */
+/** When the CLI requested a machine's report and when it received it, as Unix time in milliseconds. */
 export type RequestTimes = Readonly<Record<"sent" | "received", number>>;
 
 /** The state of a machine's operating system. Each field is absent if there is nothing to report. */
@@ -126,7 +126,7 @@ export interface MachineReport extends SystemReport {
     readonly backends: readonly Backend[];
     /** Whether the machine currently holds the API server's virtual IP; undefined if it is not set up to hold it. */
     readonly hasVirtualAddress: boolean | undefined;
-    /** The number of managed files with a recorded checksum; undefined if no checksums are recorded. */
+    /** How many files have a checksum that `pulumi up` saved to detect manual edits; undefined if it saved none. */
     readonly recordedFiles: number | undefined;
     readonly changedFiles: readonly ChangedFile[];
     /** Checks that could not be run on the machine, with their errors. */

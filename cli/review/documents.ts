@@ -66,8 +66,8 @@ function changesOf({ name, before, after }: Description): Change[] {
 }
 
 /**
- * Turns an input name into a diff heading. Names of kubeadm configurations are capitalized to match their `kind`:
- * clusterConfiguration becomes ClusterConfiguration.
+ * Returns the heading for the diff of a resource input. A name that ends in "Configuration" is capitalized to match the
+ * document's `kind`, as in ClusterConfiguration.
  */
 function titleOf(key: string): string {
     return key.endsWith("Configuration") ? key.charAt(0).toUpperCase() + key.slice(1) : key;
@@ -93,7 +93,7 @@ function isChange(line: string): boolean {
     return line.startsWith("+") || line.startsWith("-");
 }
 
-/** The first machine's diff, without the context lines that differ between machines. */
+/** Merges the diffs of machines that have the same changes. Keeps only the context lines that all diffs share. */
 function commonDiff([first = [], ...others]: readonly (readonly string[])[]): string[] {
     return first.filter((line) => isChange(line) || others.every((lines) => lines.includes(line)));
 }

@@ -10,9 +10,9 @@ const platformMachineTypes = /^kubeadm:platforms:(Local|Host|Aws)Machine$/;
 const machineResourceTypes = /^(command:|aws:ec2\/instance:)/;
 
 /**
- * Finds machines that Pulumi will remove but that are missing from `announced`, the removals that the Pulumi program
- * logged during the preview. This happens when a failed removal is retried: the stack outputs no longer list the node,
- * but some of its resources remain.
+ * Finds machines that Pulumi will delete although the program logged no removal for them (`announced`). This happens
+ * when a failed removal is retried: the program no longer finds the node in the stack outputs, but some of its
+ * resources are still in the Pulumi state.
  */
 export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly Effect[]): Effect[] {
     const deleted = cluster.steps.filter(({ op }) => op === "delete").map(({ urn }) => urn);
@@ -22,8 +22,8 @@ export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly E
         ...deleted.filter((urn) => platformMachineTypes.test(typeOf(urn))).map(platformMachineOf),
     ];
     const names = new Set([
-        // Skip nodes that the program still declares. Older pulumi-kubeadm versions had one Pulumi component per
-        // worker. Upgrading deletes that component, but not the worker.
+        // A deleted component resource is not a removal if its node is still declared. Older pulumi-kubeadm versions
+        // had a component per worker, and newer ones delete that component but keep the worker.
         ...components.filter((name) => !declared.includes(name)),
         ...nodesWith(cluster.steps, "delete", ["admit"]),
         ...deleted.filter(isMachineResource).map(platformMachineOf),

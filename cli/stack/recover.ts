@@ -38,8 +38,8 @@ export async function recoverFromKill(stack: Stack): Promise<void> {
 }
 
 /**
- * Whether every lock belongs to a dead process on this computer. `pulumi cancel` removes all locks at once, so it is
- * safe only then. A lock from another computer is left for Pulumi to report.
+ * Whether every lock belongs to a dead process on this computer. Only then is it safe to run `pulumi cancel`, which
+ * removes all of the stack's locks.
  */
 export function areAbandoned(locks: readonly Lock[], thisHost: string, runs: (pid: number) => boolean): boolean {
     return (

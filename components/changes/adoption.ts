@@ -5,8 +5,8 @@ import { keyVersionOf } from "./encryption";
 import { machineChanges, replacedNodes } from "./replacements";
 
 /**
- * Computes the fields of the stack output `facts` that describe an adopted cluster: one that existed before this stack
- * took it over (ADR 36). They are kept even if the user removes the config key `adoption`.
+ * Returns the adoption status to save in the stack output `facts`. Adoption means that this stack takes over an
+ * existing cluster (ADR 36). The status is kept even if the user later removes the config key `adoption`.
  */
 export function adoptionFacts(
     wanted: ClusterConfig["adoption"],
@@ -26,9 +26,10 @@ export function adoptionFacts(
 }
 
 /**
- * Validates the config key `adoption`. `hasClaims` is true if the Pulumi state has resources that reserve machines for
- * this cluster, even from an interrupted update. `adoption: observe` is then refused, because Pulumi would delete those
- * resources, and deleting one resets its machine.
+ * Validates the config key `adoption`.
+ *
+ * `hasClaims` is true if the Pulumi state already has claims: resources that reserve a machine for this cluster. In
+ * that case `adoption: observe` is refused, because it would delete the claims, which resets their machines.
  */
 export function adoptionProblems(
     wanted: ClusterConfig["adoption"],
@@ -57,8 +58,8 @@ export function adoptionProblems(
         return ['adoption: this config key is missing; set it to "observe" or "manage" until the adoption is done'];
     }
     const changes = [
-        // A machine may fail during the switch to `adoption: manage`, so allow node replacements once the switch has
-        // begun.
+        // Machines must not change until adoption is complete. The exception: once an update with `adoption: manage`
+        // has begun, nodes may be replaced, because a machine could fail during that update.
         ...machineChanges(before, after, isInitialized ? replacedNodes(before, after) : []),
         ...(keyVersionOf(before) === keyVersionOf(after) ? [] : ["a new encryptionKeyVersion"]),
         ...(after.rotation === undefined ? [] : ["a rotation"]),
@@ -69,7 +70,7 @@ export function adoptionProblems(
     );
 }
 
-/** The effects of changing `adoption` from `observe` to `manage`. */
+/** Describes, for the preview, what happens to the nodes when `adoption` changes from `observe` to `manage`. */
 export function adoptionEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
     if (before.adoption !== "observe" || after.adoption !== "manage") {
         return [];

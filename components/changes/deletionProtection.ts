@@ -41,8 +41,8 @@ function workerPools({ workerNodes, autoscalingPools }: ClusterFacts): string[] 
 }
 
 /**
- * Splits `confirmDeletion` into the entries that are used up and those that are still valid. An entry allows a deletion
- * in only one `pulumi up`.
+ * Splits the entries of the config key `confirmDeletion` into `used` and `valid`. Each entry allows a deletion only
+ * once, so it is no longer valid after a `pulumi up` has used it.
  */
 export function splitConfirmations(
     listed: readonly string[],
@@ -54,7 +54,7 @@ export function splitConfirmations(
     return { used: listed.filter(isUsed), valid: listed.filter((name, index) => !isUsed(name, index)) };
 }
 
-/** Returns an error message for each unconfirmed deletion. `key` is the config key that the messages start with. */
+/** Returns an error message, prefixed with `key`, for each deletion that `confirmDeletion` does not allow. */
 export function unconfirmed(
     deletions: readonly Deletion[],
     { used, valid }: ReturnType<typeof splitConfirmations>,

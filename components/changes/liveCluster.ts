@@ -7,8 +7,8 @@ import type { Storage, VolumeSpec } from "./localVolumes";
 const readCluster = new Script("components/cluster/read-cluster.sh", "kubectl-once.sh");
 
 /**
- * Results of probing the API, from the most to the least conclusive. `foreign` means that the API server has a
- * different CA; `unreachable` means that no machine answered on SSH.
+ * The possible results of contacting the API server from a machine. If machines disagree, the earliest in this list
+ * wins. `foreign`: the API server does not use this cluster's CA. `unreachable`: no machine answered on SSH.
  */
 const verdicts = ["live", "foreign", "down", "unreachable"] as const;
 

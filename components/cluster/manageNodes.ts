@@ -31,8 +31,9 @@ export function manageNodes(phase: PhaseArgs, kubectl: pulumi.Resource): Managed
     const { name, parent, config, platform, context, machines, exists } = phase;
     const balancers = loadBalancers(phase);
     platform.whenBalancing?.(balancers);
-    // Make `removalMarker` depend on the machines only in a new cluster. In an existing one that would create a cycle:
-    // a replacement machine may wait for the old node's removal, and that removal depends on the marker.
+    // The marker resource makes Pulumi skip node removal during an etcd restore (see `removalMarker`). In an existing
+    // cluster it must not depend on the machines, or there could be a cycle: a replacement machine waits for the old
+    // node's removal, which waits for the marker.
     const markerDependencies = exists ? [] : platform.machines.map(({ resource }) => resource);
     const marker = removalMarker(`${name}-evictions`, phase.data, markerDependencies, { parent });
     const initialized = initialize(phase, marker);

@@ -65,12 +65,11 @@ const placeholderLogin = { accessKeyId: "known by the update", secretAccessKey: 
 const placeholderKey = "-----BEGIN PRIVATE KEY-----\nknown by the update\n-----END PRIVATE KEY-----\n";
 
 /**
- * Fills in the host fields that are unknown during a preview, so that validation can run. An unknown address becomes
- * the host's previous address, or a dummy for a new host.
+ * Replaces host fields that are unknown during a preview with placeholders, so that validation can run. An existing
+ * host keeps its previous address.
  *
- * Also sets `identity` to `pendingIdentity` for a host whose machine is about to be created or replaced. This is
- * assumed if its `identity` is unknown. For a host without `identity`, it is assumed if the address or SSH host key is
- * unknown.
+ * An unknown `identity` is taken to mean that the machine will be created or replaced, and becomes `pendingIdentity`.
+ * If the user set no `identity`, an unknown address or SSH host key has the same effect.
  */
 function withPlaceholders(hosts: unknown, before: ClusterFacts | undefined): Args {
     return Object.fromEntries(

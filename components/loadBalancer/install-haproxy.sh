@@ -22,7 +22,7 @@ main() {
   phase "configuring HAProxy"
   save_edited_files
   put_file "$CA_FILE" 0644 "$CA_CERTIFICATE"
-  # Only root may read the file, because the user's extra lines may contain password hashes.
+  # Only root may read the file, because lines from the config key `haproxy` may contain password hashes.
   put_file "$config_file.new" 0600 "$(config_for_version)"
   output=$(haproxy -c -f "$config_file.new" 2>&1) ||
     fail "HAProxy rejects the new configuration, and keeps the previous one: $(first_alert "$output")" "probably an invalid line in the config key haproxy" \
@@ -39,8 +39,8 @@ main() {
   record_files "$config_file" "$CA_FILE"
 }
 
-# Prints haproxy.cfg for the installed HAProxy version. Before 2.4, a health check cannot drain a server, so the
-# `http-check expect` rule for draining is removed. A stopping API server is then marked down instead.
+# Prints haproxy.cfg for the installed HAProxy version. Versions before 2.4 do not support the health check rule that
+# drains an API server during its shutdown, so the rule is left out. They mark that server as down instead.
 config_for_version() {
   case $(haproxy -v 2>&1) in
     *"Proxy version 2."[0-3].*) sed '/^ *http-check expect error-status L7OKC /d' <<<"$HAPROXY_CONFIG" ;;

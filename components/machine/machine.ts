@@ -26,7 +26,7 @@ export interface Machine {
      * (such as AWS) where each replacement machine needs a unique name.
      */
     readonly nodeName?: pulumi.Output<string>;
-    /** When this machine is replaced: true if the new machine joins first, false if this one is removed first. */
+    /** Whether a replacement machine joins the cluster before the old machine is removed, as with `maxSurge`. */
     readonly surges?: boolean;
     /** Whether the machine is reset and kept when it leaves the cluster. Otherwise it is deleted. */
     readonly isCleared?: boolean;

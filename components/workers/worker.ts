@@ -52,8 +52,9 @@ export class Worker {
             {
                 server: runtime.server,
                 triggers: [machine.identity],
-                // This timestamp changes on every `pulumi up` until one succeeds with this machine in the cluster. Each
-                // change reruns prepare.sh, so a failed join is retried with the current settings.
+                // Rerun prepare.sh after a failed `pulumi up`, so that the join is retried with the current settings.
+                // For a new machine, `since` is the start time of the current update. It stops changing once an update
+                // succeeds.
                 stdin: admission.since,
                 reads: [this.identity, machine.connection, machine.address, context.endpoint],
                 run: (signal) => runtime.slots(() => this.prepare(signal)).then(() => ""),
@@ -85,9 +86,9 @@ export class Worker {
     }
 
     /**
-     * Labels a node as soon as it joins a running cluster, so that it can take the evicted pods when another node is
-     * drained. The pool's rollout also sets the labels, but only after all workers have joined. Errors are ignored
-     * here, because the rollout runs the same script again and reports them.
+     * Labels a new node right after it joins an existing cluster, so that pods evicted from other nodes can be
+     * scheduled on it. Errors are ignored: once all workers have joined, the pool's rolling update sets the labels
+     * again and reports any failure.
      */
     async labelIfNew(): Promise<void> {
         const { knownNodes, slots } = this.runtime;

@@ -1,4 +1,4 @@
-/** User-settable flags that name a file which the component reads or writes. */
+/** The command-line flags of Kubernetes components that take a file path, grouped by the config key that sets them. */
 export const fileFlags: Readonly<Record<string, readonly string[]>> = {
     apiServerExtraArgs: [
         "admission-control-config-file",

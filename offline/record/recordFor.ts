@@ -5,8 +5,8 @@ import { compareVersions } from "../../config/values/version";
 const monthsBetweenMinors = 4;
 
 /**
- * The entry of `kubernetesMinors` for a version. For a new minor, it is derived from the previous minor's entry and
- * from `constants`, the text of kubeadm's constants.go.
+ * Returns the entry of the table `kubernetesMinors` for a Kubernetes version. If the table has none, builds one from
+ * the previous minor version's entry and from kubeadm's constants.go, whose text is in `constants`.
  */
 export function recordFor(
     version: string,
@@ -34,7 +34,8 @@ export function recordFor(
     const etcdImage = constant(constants, "DefaultEtcdVersion");
     const endOfLife = new Date(previous.endOfLife);
     endOfLife.setUTCMonth(endOfLife.getUTCMonth() + monthsBetweenMinors);
-    // Keep the previous minor's etcd if it is newer than kubeadm's default, so that external etcd is never downgraded.
+    // A Kubernetes upgrade must never downgrade external etcd. So use the newer of two etcd versions: kubeadm's
+    // default, and the one used with the previous Kubernetes minor version.
     const etcdRelease =
         compareVersions(releaseOf(etcdImage), previous.etcdRelease) > 0 ? releaseOf(etcdImage) : previous.etcdRelease;
     return {

@@ -15,8 +15,8 @@ export interface Result {
     /** The environment variables that made the run skip tests, such as `E2E_KILLS=0`. */
     readonly reducedBy?: string;
     /**
-     * Set by the flag --unaffected, which declares that later source changes do not require a rerun. Holds the hash of
-     * the changed source, and the reasons given.
+     * Set when a developer declares, with --unaffected, that this pass still counts although the source has changed.
+     * `tree` is the hash of the new source.
      */
     readonly unaffected?: { readonly tree: string; readonly reasons: readonly string[] };
 }
@@ -43,7 +43,7 @@ export function pendingScenarios(scenarios: readonly Scenario[], results: Result
     return scenarios.filter((scenario) => !["passed", "unaffected"].includes(stateOf(scenario, results)));
 }
 
-/** Records that the latest source changes do not affect the e2e scenarios that already passed, to avoid a rerun. */
+/** Marks the scenarios that passed with older source code as unaffected by later changes, so they need no rerun. */
 export function carryOver(scenarios: readonly Scenario[], results: Results, reason: string): Results {
     const carried = scenarios.flatMap((scenario): [string, Result][] => {
         const result = results[scenario.name];

@@ -7,8 +7,8 @@ project=$PWD
 STACK=$PULUMI_STACK
 STATE=$project/.state/$STACK
 
-# The folder of the last run's log and report. Until the run's resources are all deleted, it also holds the file
-# `unfinished`, which names the AWS account and region.
+# The folder for the log and report of the last test run. While AWS resources of that run remain, the file `unfinished`
+# in this folder names their account and region.
 RUN=$STATE-run
 STACK_FILE=$project/Pulumi.$STACK.yaml
 export RUN STACK_FILE

@@ -21,7 +21,8 @@ export function convertUploaded({ cluster, kubelet, kubeProxy }: Seen): Conversi
         (path, value) => value === null || (zeros.includes(value) && !proxyPointers.test(path)),
     );
     const fields = prune(cluster, (path) => ["etcd.local.imageTag", "proxy.disabled"].includes(path));
-    // Some of pulumi-kubeadm's defaults differ from upstream. If such a field is unset, fill in the upstream default.
+    // pulumi-kubeadm has its own defaults for encryptionAlgorithm, seccompDefault and mode. If the cluster leaves them
+    // unset, use the Kubernetes defaults, so that adopting the cluster does not change them.
     return convert([
         { kind: "ClusterConfiguration", fields: { encryptionAlgorithm: "RSA-2048", ...fields } },
         { kind: "KubeletConfiguration", fields: { seccompDefault: false, ...withoutKubeletZeros(kubelet) } },
@@ -29,10 +30,7 @@ export function convertUploaded({ cluster, kubelet, kubeProxy }: Seen): Conversi
     ]);
 }
 
-/**
- * Removes the zero values, such as "0s", that Kubernetes writes for some unset fields of a KubeletConfiguration. Keeps
- * zero values that can only have been set by the user.
- */
+/** Removes the fields of a KubeletConfiguration in which a zero value, such as "0s", only means "unset". */
 export function withoutKubeletZeros(kubelet: Fields): Fields {
     return prune(
         kubelet,

@@ -40,8 +40,8 @@ export async function pulumi(stack: Stack, args: readonly string[]): Promise<num
 }
 
 /**
- * Runs `pulumi config`. If the Pulumi state is in `.state/`, Pulumi edits a private copy of Pulumi.STACK.yaml, which
- * keeps the encryption salt out of git. This function then copies the result to the real file, without the salt.
+ * Runs `pulumi config`. With the local backend in `.state/`, the encryption salt must stay out of git. So Pulumi edits
+ * a copy of Pulumi.STACK.yaml, and this function writes the result back without the salt.
  */
 async function configure(stack: Stack, args: readonly string[]): Promise<void> {
     const before = readIfPresent(workingStackFile(stack));

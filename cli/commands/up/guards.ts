@@ -9,8 +9,8 @@ import type { Stack } from "../../stack/stack";
 import type { StackSummary } from "../../stack/summary";
 
 /**
- * Warns before creating a stack whose Pulumi state may have been lost: a kubeconfig or encrypted config values already
- * exist. It is only a warning, because the cluster may have been destroyed from another computer.
+ * Warns if a new stack already has a kubeconfig or encrypted config values, which suggests that its Pulumi state was
+ * lost. This is not an error: they also remain when the cluster was destroyed from another computer.
  */
 export async function confirmNewStack(stack: Stack, asks: boolean): Promise<void> {
     const sign = signOfLostState(stack);

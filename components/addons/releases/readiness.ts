@@ -60,8 +60,8 @@ export function pendingReason(live: KubernetesObject): string | undefined {
 }
 
 /**
- * Returns the nodes that are down or cordoned, if they can explain why the `pending` workloads are not ready. Returns
- * an empty list if a workload has no available pod, or is missing more pods than there are such nodes.
+ * Returns the down or cordoned nodes that are the likely reason why the `pending` workloads are not ready. They count
+ * as the reason only if every workload has an available pod and lacks at most one pod per such node.
  */
 export function blockingNodes(pending: readonly KubernetesObject[], nodes: readonly KubernetesObject[]): string[] {
     const away = nodes.filter(

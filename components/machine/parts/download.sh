@@ -34,8 +34,7 @@ checksum() {
     fetch "https://$publisher" "$sums"
     path=${path##*/}
   fi
-  # Print the checksum listed for this file, or one that stands alone on a line, since some publishers omit the file
-  # name. Skip all other lines, such as a signature.
+  # Find the checksum in a line of the form "SHA256 PATH", or just "SHA256", since some publishers omit the path.
   awk -v path="$path" '$2 == path || $2 == "*" path || NF == 1 && length($1) == 64 && $1 !~ /[^0-9a-f]/ {print $1}' "$sums"
 }
 
@@ -84,8 +83,8 @@ claim() {
   done
 }
 
-# place NAME FILE: downloads the binary NAME and installs it as FILE. If the mirror is a permanent local folder, FILE is
-# only a symlink into that folder.
+# place NAME FILE: installs the binary NAME at the path FILE. If MIRROR_STAYS is true, the mirror is a folder that stays
+# on this machine, so FILE is a symlink instead of a copy.
 place() {
   local file
   file=$(get "$1")

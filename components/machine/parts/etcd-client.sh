@@ -8,8 +8,8 @@ client_files=(/etc/etcd/pki/ca.crt /etc/etcd/pki/server.crt /etc/etcd/pki/server
 
 readonly transient_errors='not supported for learner|leader changed|no leader|request timed out|Unavailable|EOF|connection reset'
 
-# etcdctl ARGUMENT...: uses all members unless --endpoints is given. Retries for 30 s on the transient errors that occur
-# while a member joins or leaves. Reads stdin only for `txn`.
+# etcdctl ARGUMENT...: runs etcdctl with all members as endpoints, unless --endpoints is given. Retries for 30 s on the
+# transient errors that occur while a member joins or leaves. Only `etcdctl txn` receives stdin.
 etcdctl() {
   local input="" output status endpoints=() limit=$((SECONDS + 30))
   if [[ " $* " != *" --endpoints "* ]]; then

@@ -44,8 +44,9 @@ remove_earlier_files() {
   done
 }
 
-# Pulls the new control plane images before the old pods are stopped, to keep the outage short. Skips images that come
-# from a local mirror folder. If a kubeadm patch sets an image that needs credentials, the kubelet pulls it later.
+# Pulls the new control plane images before the old pods are stopped, to keep the outage short. Does nothing if the
+# images come from a local mirror folder. A failed pull in the loop is ignored: an image set by a kubeadm patch may need
+# credentials, so it is left for the kubelet to pull.
 pull_images() {
   local image missing
   [[ $MIRROR != file://* || $CONFIG == *$'\nimageRepository: '* ]] || return 0

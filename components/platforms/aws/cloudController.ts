@@ -95,7 +95,7 @@ function podSpec({ clusterName, kubernetesVersion }: CloudControllerArgs): Recor
         nodeSelector: { "node-role.kubernetes.io/control-plane": "" },
         priorityClassName: "system-node-critical",
         serviceAccountName: name,
-        // No node accepts pods until this controller runs, so it must tolerate every taint.
+        // Nodes stay tainted until this controller has initialized them, so its own pod must tolerate the taints.
         tolerations: [{ operator: "Exists" }],
         containers: [
             {

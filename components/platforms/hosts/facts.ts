@@ -61,7 +61,7 @@ const endpointAdvice =
     "if the endpoint is an IP address, use it as virtualAddress and assign a new address to the machine that has it now; " +
     'if the endpoint is a DNS name, keep the name and point it at virtualAddress (docs/hosts.md, "An address that moves")';
 
-/** The machines that share the virtual address. */
+/** The machines that can hold the virtual IP: the load balancers if there are two, otherwise the control planes. */
 function holders({ machines = {} }: HostsFacts): string[] {
     const role = secondLoadBalancer in machines ? loadBalancer : "control-plane-";
     return Object.keys(machines).filter((name) => name.startsWith(role));

@@ -24,10 +24,7 @@ export interface LocalMachineSpec {
      * container.
      */
     readonly generation: number;
-    /**
-     * Id of the etcd restore that the cluster's data came from; empty if it was never restored. A new id recreates the
-     * container.
-     */
+    /** The id of the cluster's last etcd restore; empty if there was none. A new id recreates the container. */
     readonly origin: string;
 }
 
