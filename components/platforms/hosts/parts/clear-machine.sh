@@ -84,7 +84,7 @@ reset_node() {
   remove /etc/kubernetes/{manifests,pki,pulumi-kubeadm-encryption,tmp} /etc/kubernetes/{admin,super-admin,kubelet,bootstrap-kubelet,controller-manager,scheduler}.conf
   remove_state
   remove /var/lib/kubelet /var/log/pods /var/log/containers
-  # Delete /var/lib/etcd only if pulumi-kubeadm set up etcd here, which the marker file for etcdutl shows. On a worker,
+  # Delete /var/lib/etcd only on control planes and etcd members, recognized by their etcdutl marker file. On a worker,
   # that directory would belong to other software.
   ! has_record etcdutl || remove /var/lib/etcd
   remove_pod_network
