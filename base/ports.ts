@@ -10,5 +10,5 @@ export const ingressPorts = { http: 80, https: 443 } as const;
 export const ingressNodePorts = { http: 30070, https: 30071, health: 30072 } as const;
 /** Health check path on Traefik's health port. Returns 503 while the pod shuts down. */
 export const ingressHealthPath = "/ping";
-/** The default limit on HAProxy's connections across all ports, chosen to fit within 20000 open files. */
+/** The default for HAProxy's global `maxconn`. At two sockets per connection, it fits an open-file limit of 20000. */
 export const haproxyMaxConnections = 8000;

@@ -5,8 +5,8 @@
 export interface Impact {
     readonly text: string;
     /**
-     * The disruption that API clients see; the values are listed from mildest to worst. In a `clusterOutage` all pods
-     * restart too.
+     * How the change disrupts the Kubernetes API, from mildest to worst. `clusterOutage` means that the API goes down
+     * and all pods restart.
      */
     readonly api?: "reconnect" | "pause" | "outage" | "clusterOutage";
     readonly drains?: boolean;
@@ -51,7 +51,7 @@ const kubelet = "the kubelet restarts, pods keep running";
 const kubeProxy = "kube-proxy restarts";
 const containerd = "containerd restarts, pods keep running";
 
-/** For each component, what happens on the nodes when one of its settings changes. */
+/** What restarts on the nodes when a setting of the API server, etcd, the kubelet and so on changes. */
 export const restarts = {
     apiServer: { controlPlane: "kube-apiserver restarts", restartsApiServer: true },
     controllerManager: { controlPlane: "kube-controller-manager restarts" },

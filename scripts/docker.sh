@@ -36,7 +36,7 @@ start_docker_service() {
   docker info >/dev/null 2>&1 || refuse_docker
 }
 
-# Starts dockerd directly, on a computer without systemd. The daemon keeps its data in the cache.
+# Starts dockerd directly, on a computer without systemd. The daemon keeps its data in $CACHE/docker.
 start_docker_daemon() {
   if ((EUID != 0)); then
     refuse_docker

@@ -5,17 +5,17 @@
 source "$(dirname "${BASH_SOURCE[0]}")/cache.sh"
 MIRROR=$CACHE/mirror
 
-# mirror_is_complete KUBERNETES ARCH ORIGIN: whether the mirror has all files for the Kubernetes version KUBERNETES.
-# The files must have come from the official sites or from ORIGIN (such as another mirror's URL). Pass `shared` instead
-# of a version to check the files that all versions use.
+# mirror_is_complete VERSION ARCH ORIGIN: whether the mirror has all files for a Kubernetes version, and got them from
+# the official sites or from ORIGIN (such as another mirror's URL). If VERSION is `shared`, checks the files that all
+# Kubernetes versions use.
 mirror_is_complete() {
   local origin
   origin=$(cat "$MIRROR/.complete/$1-$2" 2>/dev/null) || return 1
   [[ $origin == "$3" || $origin == official ]]
 }
 
-# publish_mirror KUBERNETES ARCH ORIGIN FOLDER...: moves the folders' files into the mirror and adds them to SHA256SUMS.
-# Other files are kept, since a mirror can hold several versions.
+# publish_mirror VERSION ARCH ORIGIN FOLDER...: moves the folders' files into the mirror, adds them to SHA256SUMS, and
+# marks VERSION as complete. The files of other versions stay in the mirror.
 publish_mirror() {
   local complete=$MIRROR/.complete/$1-$2 folder
   mkdir -p "$MIRROR/.complete"

@@ -64,8 +64,8 @@ function correctedCommand(script, { before, after }) {
     if (script === "start" && args.includes("--dry-run")) {
         return `${prefix}npm run review`;
     }
-    // npm's log shows kubectl's -f as --force, and splits --dry-run=VALUE into two words. If either appears, the
-    // command that the user typed cannot be reconstructed.
+    // npm rewrites flags before it logs them: -f becomes --force, and --dry-run=VALUE becomes two words. So if the log
+    // has --force or --dry-run, the user may have typed something else.
     const isUncertain = script === "kubectl" && (args.includes("--force") || args.includes("--dry-run"));
     if (!before.includes(script) || isUncertain || /secret|passw|token|auth/i.test(args.join(" "))) {
         return `${prefix}${command} -- ARGUMENTS`;
@@ -142,8 +142,8 @@ function inferredArguments(environOfNpm, env) {
         ...environOfNpm.split("\0").filter((line) => /^npm_config_/i.test(line)),
         ...files.flatMap((file) => read(file).split("\n")),
     ].map((line) => /^\s*([\w.-]*)(?:\s*=\s*(\S*))?/.exec(line));
-    // Whether an npm setting came from the shell's environment or an .npmrc, rather than from a flag. If those set it
-    // to false but npm exported it as true, a flag must have overridden it.
+    // Whether an npm setting came from the shell's environment or an .npmrc, rather than from a flag. A setting that is
+    // false there but true in `env` counts as a flag, since only a flag can have changed it.
     const isAmbient = (key) =>
         ambient.some(
             ([, name, value]) =>

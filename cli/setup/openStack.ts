@@ -29,7 +29,7 @@ export async function openStack(stack: Stack, options: OpenOptions = {}): Promis
     if (options.acceptsLostState !== true) {
         refuseMissingState(stack);
     }
-    // Pass "" instead of reading the Pulumi state, so that `pulumi stack import` can run even if the state is damaged.
+    // The "" stops readSummary from reading the Pulumi state. A damaged state must not block `pulumi stack import`.
     await useToolchain(await chooseSource(readSummary(stack, "")));
     useBackend(stack);
     await ensureStack(stack, options.creates === true ? "create" : "find");

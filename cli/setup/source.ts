@@ -23,8 +23,8 @@ export interface Source {
  */
 export async function chooseSource(summary: StackSummary, asked?: SourceMode): Promise<Source> {
     const { mirror } = summary;
-    // Use a file:// mirror only if the machines are local containers. Otherwise the URL refers to a directory on the
-    // remote machines, not on this computer.
+    // A file:// mirror is a directory on the cluster's machines. This computer can read it only if those machines are
+    // local containers.
     const usesMirror = mirror !== "" && (!mirror.startsWith("file://") || needsLocalMachines(summary));
     if (usesMirror) {
         process.env["BASE_URL"] = mirror;

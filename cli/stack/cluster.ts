@@ -34,10 +34,7 @@ export interface Connections {
     readonly knownHosts: string | undefined;
     readonly bucket: ClusterAccess["bucket"];
     readonly mirror: string | undefined;
-    /**
-     * The string prepended to the names of the machines' Pulumi resources; empty if the cluster is not a KubeadmCluster
-     * component.
-     */
+    /** The name prefix of the machines' Pulumi resources. Empty unless the stack uses the KubeadmCluster component. */
     readonly prefix: string;
 }
 

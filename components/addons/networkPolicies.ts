@@ -49,8 +49,8 @@ const enforcer = {
     volumeMounts: [{ name: "nri", mountPath: "/var/run/nri" }],
 };
 
-// A sidecar script that restarts kube-network-policies if a firewall reload has flushed its nftables rules. Otherwise
-// the rules could be missing for an hour. The sidecar uses flannel's image, because it needs a shell.
+// A sidecar script that restarts kube-network-policies if a firewall reload has flushed its nftables rules. Without a
+// restart, it takes up to an hour to rewrite them. The sidecar runs in flannel's image, which provides a shell.
 const watch = `while sleep 5; do
   if nft list table inet kube-network-policies >/dev/null 2>&1; then
     seen=yes

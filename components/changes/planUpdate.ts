@@ -55,8 +55,8 @@ export async function planUpdate(
         if (after.adoption === undefined) {
             return { ...change, approval: firstApproval };
         }
-        // Start one above the state revision number (`serial`) that is stored in the cluster. If another stack managed
-        // the cluster before, its updates are then refused, because its Pulumi state has a lower number.
+        // Lock out any stack that managed this cluster before, by incrementing `serial`, a revision counter stored in
+        // the cluster. `pulumi up` refuses to run if its stack has a lower serial than the cluster.
         const { serial, conversions } = await verifyAdoption(config, after, given, opts);
         return { ...change, after: { ...after, conversions }, approval: { ...firstApproval, serial: serial + 1 } };
     }

@@ -125,7 +125,7 @@ function issuersOf({ settings, dnsDomain }: ClusterFacts): string[] {
     return [given ?? `https://kubernetes.default.svc.${dnsDomain}`].flat();
 }
 
-/** The token audiences: the flag `api-audiences`, which defaults to the issuers. */
+/** The audiences of service account tokens: the API server's `--api-audiences` if set, otherwise the token issuers. */
 function audiencesOf(facts: ClusterFacts): string[] {
     const { "api-audiences": given } = facts.settings.apiServerExtraArgs;
     return given === undefined ? issuersOf(facts) : [given].flat().flatMap((text) => text.split(","));
@@ -145,8 +145,8 @@ function controlPlaneRules(before: ClusterFacts, after: ClusterFacts): string[] 
 }
 
 /**
- * Refuses to add control planes while also removing a file, such as an audit policy, that a control plane flag refers
- * to. A new control plane first starts with the cluster's old flags, but would not have that file.
+ * Refuses an update that both adds control planes and changes or removes a flag that names a file, such as
+ * `--audit-policy-file`. A new control plane joins with the cluster's old flags, and would lack the old file.
  */
 function flagFileRules(before: ClusterFacts, after: ClusterFacts): string[] {
     const replaced = replacedNodes(before, after);
@@ -194,9 +194,10 @@ function skippedMinor(before: string, after: string): string | undefined {
 }
 
 /**
- * Refuses an upgrade that also adds nodes or removes control planes. A new node would run a newer version than the API
- * servers. A control plane that is about to be removed would stay on the old version, so kubeadm would not upgrade its
- * addons. This check is skipped during an etcd restore.
+ * Refuses an upgrade that also adds nodes or removes control planes, except during an etcd restore.
+ *
+ * A new node would run a newer version than the API servers. A control plane that is being removed would not be
+ * upgraded, and kubeadm upgrades CoreDNS and kube-proxy only once all control planes run the new version.
  */
 function upgradeAndResizeRules(before: ClusterFacts, after: ClusterFacts): string[] {
     if (before.kubernetesVersion === after.kubernetesVersion || isRestored(before, after)) {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Annotates each Node with the ID of its machine when this stack takes over an existing cluster.
-# It runs instead of `kubeadm init`. admit.sh, which prepares the cluster for a node to join, would treat a Node without
-# the annotation as the leftover of a replaced machine.
+# This script then runs instead of `kubeadm init`. Without the annotation, admit.sh would later mistake the Node for a
+# leftover from a replaced machine.
 : "${NAMES[@]:?}" "${IDENTITIES[@]:?}"
 
 main() {

@@ -28,8 +28,8 @@ main() {
   clear_fetched
 }
 
-# Whether configuration changes must wait for the rolling restart in etcd-settle.sh. They must if this etcd member is
-# running or was fully set up earlier. Otherwise this script applies them immediately.
+# Whether this etcd member is running or was fully set up earlier. Such a member is not reconfigured here:
+# etcd-settle.sh does that later, one member at a time.
 is_left_to_settle_step() {
   [[ -e $member_record ]] && { was_reconciled || is_active >/dev/null; }
 }

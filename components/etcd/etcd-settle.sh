@@ -116,7 +116,7 @@ roll_back() {
     "fix the reported error, then run \`pulumi up\` again"
 }
 
-# Records the desired member count in etcd. Surplus members are removed later in the same `pulumi up`.
+# Stores the desired member count under a key in etcd. The quorum check reads it before a member restarts or leaves.
 declare_size() {
   [[ $(etcdctl get "$size_key" --print-value-only) == "$ETCD_SIZE" ]] || etcdctl put "$size_key" "$ETCD_SIZE" >/dev/null
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs etcdctl on the machine that runs kubectl, to add and remove external etcd members.
+# Installs etcdctl on the machine from which external etcd members are added and removed.
 
 main() {
   one_at_a_time

@@ -150,7 +150,7 @@ export function admitValues(args: MemberArgs): Values {
     return { ...joinValues(args), ...clientValues(args.context.pki, args.endpoints) };
 }
 
-/** The etcd endpoints and client credentials for etcdctl on the machine that runs kubectl. */
+/** The script variables that let etcdctl connect to etcd: the endpoints and the client credentials. */
 export function clientValues(identity: Pki, endpoints: pulumi.Output<string[]>): Values {
     return {
         ETCD_ENDPOINTS: endpoints,
@@ -195,7 +195,8 @@ function fileValues({ machine, context }: MemberArgs, { server, peer }: MemberCe
         "peer.crt": peer.certPem,
         "peer.key": peer.keyPem,
     };
-    // etcd reads its CAs only at startup. Naming the rotation phase in the systemd unit forces a restart in each phase.
+    // etcd reads its CAs only at startup, so it must restart in each phase of a key rotation. Writing the phase into a
+    // comment changes the systemd unit, which triggers that restart.
     const { rotation } = context.pki;
     const comment = rotation === undefined ? "" : `\n# Key rotation ${rotation.count}: ${rotation.phase}`;
     return {

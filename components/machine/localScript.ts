@@ -17,8 +17,8 @@ export interface LocalScriptArgs {
      */
     readonly onUpdate?: "run";
     /**
-     * If true, deleting the resource uses the latest `script` and `values`, not those from its creation. As a side
-     * effect, changing `script` or `values` clears `stdout` without running the script. @default false
+     * If true, changes to `script` and `values` are saved in the Pulumi state, so that a later delete uses them. The
+     * update that saves them does not run the script, and leaves the `stdout` output empty. @default false
      */
     readonly deletesWithLatest?: boolean;
     /**
@@ -28,8 +28,8 @@ export interface LocalScriptArgs {
 }
 
 /**
- * A resource that runs a script on the user's computer, passing `create` or `delete` as the argument. Unless `onUpdate`
- * is set, the script reruns only when `triggers` changes, so `stdout` stays valid until the resource is replaced.
+ * Runs a script on the user's computer: with the argument `create` when Pulumi creates the resource, and with `delete`
+ * when Pulumi deletes it. Unless `onUpdate` is set, only a change to `triggers` reruns the script.
  */
 export class LocalScript extends local.Command {
     constructor(name: string, args: LocalScriptArgs, opts: pulumi.CustomResourceOptions) {
@@ -47,8 +47,8 @@ export class LocalScript extends local.Command {
             },
             pulumi.mergeOptions(opts, {
                 deleteBeforeReplace: args.surges !== true,
-                // By default, ignore changes to the script and its values, because an in-place update would clear
-                // `stdout`. When Pulumi replaces the resource, it still uses the latest inputs.
+                // By default, ignore changes to the script and its values. They would run the no-op `update` command,
+                // whose empty output would overwrite `stdout`. A replacement still uses the latest inputs.
                 ignoreChanges:
                     args.deletesWithLatest === true || args.onUpdate === "run"
                         ? []

@@ -35,15 +35,15 @@ main() {
   fi
 }
 
-# is_agent_rejected OUTPUT: whether sshd answered, but the login with the user's SSH agent failed. In that case `delete`
-# fails instead of skipping the cleanup, because the machine may still be running.
+# is_agent_rejected OUTPUT: whether the machine answered, but the login with the user's SSH agent failed. Such a machine
+# may still be running, so the `delete` action must not skip it as unreachable.
 is_agent_rejected() {
   [[ -z $LOGIN_KEY ]] &&
     [[ $1 == *"Permission denied ("* || $1 == *"authentication failures"* || $1 == *"signing failed"* ]]
 }
 
-# run_remotely ACTION: runs the encoded script ($CLAIM) on the machine. Call this function only in a subshell, because
-# it clears the ERR trap (bash 3.2 would run the trap even for a handled failure).
+# run_remotely ACTION: runs the encoded script ($CLAIM) on the machine. Clears the ERR trap, which bash 3.2 would run
+# even if the caller handles the failure. Call this function in a subshell, so that the caller keeps its trap.
 run_remotely() {
   trap - ERR
   on_machine "base64 --decode | gunzip | sudo --non-interactive timeout --kill-after=10 900 bash -s -- $1" \

@@ -8,9 +8,11 @@ export interface Admission {
 }
 
 /**
- * Returns the Admission saved by an earlier `pulumi up` (`recorded`) if it is for the same machine. Otherwise returns a
- * new one with the timestamp `now`. Only a successful `pulumi up` saves it. A retry after a failure therefore gets a
- * new timestamp, which makes Pulumi create the bootstrap token again.
+ * Returns `recorded`, the Admission from the last successful `pulumi up`, if it is for the same machine. Otherwise
+ * returns a new one dated `now`.
+ *
+ * A failed `pulumi up` saves no Admission. The retry therefore gets a new timestamp, which makes Pulumi create the
+ * machine's bootstrap token again.
  */
 export function admissionOf(recorded: Admission | undefined, machine: string, now: string, keyVersion = 0): Admission {
     return recorded?.machine === machine

@@ -63,15 +63,16 @@ prepare_kernel() {
   systemctl mask --quiet swap.target
 }
 
-# Lets the kubelet raise logind's InhibitDelayMaxSec for graceful node shutdown. The unattended-upgrades package would
-# override the kubelet's value with 30 s, so that package's setting is moved to a lower-priority file.
+# For graceful node shutdown, the kubelet raises logind's InhibitDelayMaxSec in a drop-in file. The drop-in of the
+# unattended-upgrades package sorts later and would reset it to 30 s. This function masks that drop-in, and sets the 30
+# s in a file that sorts before the kubelet's.
 order_shutdown_delays() {
   write_file /etc/systemd/logind.conf.d/50-pulumi-kubeadm.conf 0644 $'[Login]\nInhibitDelayMaxSec=30' || true
   write_file /etc/systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf 0644 "# 50-pulumi-kubeadm.conf" || true
 }
 
-# Prints the sysctls for Kubernetes. The conntrack syn_sent timeout is lowered from 120 s to 5 s. This shortens the time
-# during which connection attempts to a Service are still sent to a dead pod.
+# Prints the sysctls for Kubernetes. Conntrack entries of unanswered connections (syn_sent) expire after 5 s instead of
+# 120 s. Until such an entry expires, it sends new connections from the same source port to the same dead pod.
 kernel_settings() {
   cat <<'SETTINGS'
 net.bridge.bridge-nf-call-iptables = 1

@@ -34,9 +34,9 @@ export const init = new Script(
     "restore.sh",
     "own-node.sh",
 );
-// The scripts below have variants for workers, control planes, and control planes with stacked etcd (`...Member`). Each
-// variant includes only the bash helper files that it needs. Pulumi reruns a script when its text changes, so this
-// keeps a change to control plane or etcd code from affecting other nodes.
+// The scripts below have variants for workers, for control planes, and for control planes that are also etcd members
+// (such as `joinMember`). Each variant includes only the bash helpers that it needs, because Pulumi reruns a script
+// when its text changes. Editing an etcd helper, for example, then reruns nothing on workers.
 export const admit = new Script(
     "components/node/admit.sh",
     "kubectl.sh",

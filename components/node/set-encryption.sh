@@ -65,8 +65,8 @@ api_server_uses_file() {
     grep --quiet --no-messages --fixed-strings "$FILE" /etc/kubernetes/manifests/kube-apiserver.yaml
 }
 
-# Whether the API server has loaded the current EncryptionConfiguration. If not, pauses before the next check, because
-# each check downloads the large /metrics response.
+# Whether the API server has loaded the current EncryptionConfiguration. If not, sleeps to slow down the caller's
+# polling, because each check downloads the large /metrics response.
 api_server_loaded_file() {
   local sum
   sum=$(sha256sum <"$FILE")

@@ -32,11 +32,10 @@ export function sysctlScripts(sysctls: Sysctls): SysctlScript[] {
 }
 
 /**
- * Declares the resources that set kernel parameters on a machine; none if `sysctls` is empty. Deleting the resources
- * restores the original values, as when `sysctls` is unset or the machine leaves the cluster.
+ * Declares the resources that set kernel parameters on a machine; none if `sysctls` is empty.
  *
- * Nothing is restored if Pulumi deletes the machine too. The machine may be a container, where restoring the values
- * would affect all containers on the same kernel.
+ * Deleting these resources restores the original values, unless Pulumi also deletes the machine. That exception matters
+ * when the machines are containers: they share one kernel, so restoring a value would affect them all.
  */
 export function sysctlStep(
     name: string,
@@ -47,7 +46,8 @@ export function sysctlStep(
 ): LocalScript[] {
     const steps: LocalScript[] = [];
     for (const { suffix, script, values: own } of sysctlScripts(sysctls)) {
-        // PREPARED makes the script rerun after each run of prepare.sh, which may overwrite the user's values.
+        // prepare.sh sets default sysctls, which may overwrite the user's. Passing its resource ID as PREPARED makes
+        // this script rerun after each run of prepare.sh.
         const values = { NODE: nodeNameOf(machine), ...own, PREPARED: prepared.id };
         const inOrder = pulumi.mergeOptions(opts, { dependsOn: [prepared, ...steps] });
         steps.push(reversibleStep(`${name}${suffix}`, { machine, script, values }, inOrder));

@@ -12,7 +12,10 @@ export function autoscalingRules({ workerPools, platform }: ClusterConfig, { aut
     );
 }
 
-/** Validates one autoscaling pool. `platform` is passed only if that platform does not support autoscaling. */
+/**
+ * Validates one autoscaling pool. `platform` is undefined if the platform supports autoscaling. Otherwise it is the
+ * platform's name, for the error message.
+ */
 function problems(key: string, { autoscaling, labels }: WorkerPool, platform: string | undefined): string[] {
     const { min, max } = autoscaling ?? { min: 0, max: 0 };
     return [
@@ -21,8 +24,8 @@ function problems(key: string, { autoscaling, labels }: WorkerPool, platform: st
             : [`${key}: autoscaling: platform ${platform} does not support autoscaling; set a fixed count`]),
         ...(max === 0 ? [`${key}: autoscaling: max: 0 allows no instances; use 1 or more, or remove the pool`] : []),
         ...(min > max ? [`${key}: autoscaling: min ${min} is more than max ${max}`] : []),
-        // Reject labels in Kubernetes' reserved domains, which a kubelet may not set on its own Node. A kubelet may set
-        // topology labels, but they are rejected too, because each instance sets them automatically.
+        // In an autoscaling pool the kubelet labels its own Node, and Kubernetes forbids that for most kubernetes.io
+        // and k8s.io labels. This check also rejects topology labels, which each instance already sets itself.
         ...Object.keys(labels)
             .filter(isReservedLabel)
             .map(

@@ -1,6 +1,9 @@
 // Taken from /proc/sys of Linux 6.18. Other kernels have other parameters, so an unlisted name may still be valid.
 
-/** Parameters that hold one integer, grouped by their prefix up to the last dot. `*` is any network interface. */
+/**
+ * Parameters that hold one integer, grouped by prefix: `fs.file-max` is listed as `file-max` under `fs`. In a prefix,
+ * `*` stands for any network interface.
+ */
 export const singleNumbers: Readonly<Record<string, string>> = {
     fs: `
         aio-max-nr dentry-negative dir-notify-enable file-max lease-break-time leases-enable mount-max nr_open

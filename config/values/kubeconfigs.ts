@@ -35,8 +35,8 @@ function entry(value: Json): NamedKubeconfig {
     if (role === undefined) {
         throw new Error("role is missing; name a ClusterRole, such as view, edit, admin or cluster-admin");
     }
-    // Read from `value`, so that an empty `namespaces:` (null in YAML) is an error. In `fields`, nulls count as unset,
-    // which would grant cluster-wide access.
+    // An empty `namespaces:` (null in YAML) must be an error, because treating it as unset would grant cluster-wide
+    // access. `fields` treats nulls as unset, so read from `value`.
     const namespaces = optionalField(anyMap(value), "namespaces", namespaceList);
     const days = optionalField(fields, "days", lifetime) ?? defaultDays;
     return { role, ...(namespaces === undefined ? {} : { namespaces }), days };

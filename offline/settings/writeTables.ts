@@ -1,5 +1,6 @@
-// Writes the tables of flags, fields and feature gates for a Kubernetes minor version. If this folder has a list of
-// differences for the previous minor (1.35.txt when writing 1.36), also writes the tables for that previous minor.
+// Writes the flags, config fields and feature gates that a Kubernetes minor version supports to a file such as
+// 1.36.json. Also writes the file for the previous version (1.35.json), if a text file in this folder (1.35.txt) lists
+// how the two versions differ.
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -183,8 +183,8 @@ function machineRefusals(machine: SeenMachine): string[] {
 
 function containerdRefusals(machine: SeenMachine): string[] {
     const settings = containerdSettings(entry(machine, "containerd"));
-    // Skip the checks if pulumi-kubeadm configured containerd. Adoption then loses no settings: they come from the
-    // `containerd` config key, or from files that stay in place.
+    // Skip the checks if pulumi-kubeadm itself configured containerd on this machine earlier. Adoption keeps all such
+    // settings, because they come from the `containerd` config key or from files that it does not touch.
     if (hasOurContainerd(machine)) {
         return [];
     }

@@ -17,7 +17,7 @@ export interface Snapshots {
     readonly backups: string;
 }
 
-/** A line of `--list`: a snapshot with its size, or a notice such as "etcd-1 does not answer". */
+/** A line that `backup --list` prints: a snapshot with its size, or a notice such as "etcd-1 does not answer". */
 export interface Entry {
     readonly name: string;
     readonly bytes?: number;

@@ -13,7 +13,10 @@ const commands = {
     reboot: "systemd-run --quiet --on-active=1 --timer-property=AccuracySec=100ms systemctl reboot",
 };
 
-/** Performs one step of a machine's reboot. Drain and uncordon run kubectl on the load balancer or the bastion. */
+/**
+ * Performs one step of a machine's reboot. To drain or uncordon the node, it runs kubectl over SSH on the machine used
+ * for cluster administration, such as the HAProxy machine or the bastion.
+ */
 export async function act(
     { machines, endpoint }: Described,
     kubeconfig: string,

@@ -32,7 +32,8 @@ write_first_start() {
 # record_member ID: records which member the data directory belongs to.
 record_member() {
   put_file "$member_record" 0644 "$1"
-  # Flush the file to disk. If a crash lost the member ID, etcd-join.sh would delete or reject the data directory.
+  # Flush the file so that it survives a crash. Without the member ID, etcd-join.sh would not recognize the data
+  # directory as this member's, and would delete it or fail.
   sync "$member_record"
 }
 

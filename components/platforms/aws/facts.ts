@@ -59,8 +59,8 @@ function subnetRules(before: AwsFacts, after: AwsFacts): string[] {
 }
 
 /**
- * Refuses to move the cluster to other subnets, which would replace all machines at once. Starting or ceasing to use
- * public subnets is allowed; `before` or `after` is then undefined.
+ * Refuses to move the cluster to other subnets, which would replace all machines at once. The cluster may start using
+ * public subnets (`before` is undefined) or stop using them (`after` is undefined).
  */
 function subnetProblem(field: string, before: string | undefined, after: string | undefined): string[] {
     return before === undefined || after === undefined || before === after
@@ -93,7 +93,7 @@ function diskEffects(disks: readonly ChangedDisk[]): Effect[] {
 
 interface ChangedDisk {
     readonly pool: string;
-    /** The pool's machines, except those being replaced, which get new volumes. */
+    /** The machines whose root volume changes size. Excludes machines being replaced, since they get new volumes. */
     readonly names: readonly string[];
     /** Old and new size in GiB. */
     readonly from: number;

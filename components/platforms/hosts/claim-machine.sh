@@ -9,8 +9,8 @@ main() {
     kill_interrupted_step
   fi
   one_at_a_time
-  # Also lock the whole machine, because `one_at_a_time` locks only this node name. Otherwise one `pulumi up` could
-  # reset the machine under its old node name while setting it up under a new one.
+  # `one_at_a_time` takes one lock per node name, so also take a machine-wide lock. When a machine gets a new node name,
+  # Pulumi could otherwise run the cleanup for the old name and the setup for the new name at the same time.
   exec 8>/run/pulumi-kubeadm-claim.lock
   flock 8
   if [[ ${1:-} == delete ]]; then
@@ -77,8 +77,8 @@ is_ours() {
   [[ $claimed_by == "$CLUSTER" && $claimed_for == "$NODE" ]]
 }
 
-# Whether the file $machine_of was left behind by an interrupted `pulumi up`: it has this cluster's name but a different
-# cluster id, and nothing is installed yet. No stack tracks such a file, so it is safe to overwrite.
+# Whether an interrupted `pulumi up` reserved this machine without recording that in the Pulumi state. The file
+# $machine_of then has this cluster's name but another cluster id, and nothing is installed. It is safe to overwrite.
 is_orphaned_claim() {
   local record
   [[ ${claimed_by% *} == "${CLUSTER% *}" && $claimed_by != "$CLUSTER" && ! -e $haproxy_ca ]] || return 1
