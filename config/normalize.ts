@@ -10,9 +10,9 @@ import { type ExtraArgs, isMap, type Json } from "./values/readers";
 type Fields = Readonly<Record<string, Json>>;
 
 /**
- * Normalizes the settings of Kubernetes, etcd and containerd, so that switching to an equivalent configuration does not
- * restart them. Drops null fields and settings that pulumi-kubeadm enforces anyway, and converts types ("50" becomes
- * 50).
+ * Converts the settings of Kubernetes, etcd and containerd to a canonical form, so that writing the same setting
+ * differently restarts nothing. Converts types ("50" becomes 50), drops null fields, and drops values that
+ * pulumi-kubeadm always sets itself.
  */
 export function normalizeSettings(config: ClusterConfig): ClusterConfig {
     const required = requiredFields(config);

@@ -39,7 +39,7 @@ function checkFlags() {
     var refusal = require("./npm-flags.js").currentRefusal();
     if (refusal !== undefined) {
         console.error(refusal);
-        // Exit with 2, because the `status` and `review` commands use 1 for their own results.
+        // Exit with 2. For the `status` and `review` commands, 1 means that the command ran and found something.
         process.exit(2);
     }
 }

@@ -63,8 +63,8 @@ get_addons() {
   done
 }
 
-# is_current KIND PATH SHA256: whether an addon's file or image is up to date in the local mirror. A copy that was
-# built offline is up to date only if the upstream mirror at BASE_URL lists the same checksum.
+# is_current KIND PATH SHA256: whether the local mirror has an up-to-date copy of an addon's file or image. A copy that
+# offline/build-addon.sh built from source counts only if the mirror at BASE_URL lists the same checksum.
 is_current() {
   local path=$2 found
   [[ $1 != image ]] || path=images/$2.tar
@@ -120,8 +120,8 @@ get_files() {
 # download TASK PATH SHA256 CHECKSUM_FILE: downloads one file into $folder, unless a verified copy exists.
 download() {
   local file=$folder/$2 expected=$3 url=${BASE_URL:-https:/}/$2
-  # Use the checksums published by the mirror at BASE_URL, since it may have built its own binaries. Addon charts and
-  # manifests must still match their pinned checksums.
+  # The mirror at BASE_URL may hold binaries that were built from source, so use its checksums instead of the official
+  # ones. Addon charts and manifests must still match their pinned checksums.
   if [[ -n ${BASE_URL:-} && $1 != download-addon-* ]]; then
     expected=$(checksum_at_base "$2")
   elif [[ $expected == - ]]; then

@@ -9,8 +9,8 @@ import { revealAgent } from "./sshAgent";
 import { makeStackFolder, type Stack } from "./stack";
 
 /**
- * Writes the kubeconfig, the SSH keys and known_hosts, and returns their folder, normally `.state/STACK`. In a user's
- * own Pulumi project it is a private temporary folder, which is removed when this process exits.
+ * Writes the kubeconfig, the SSH keys and known_hosts to `.state/STACK`, and returns that folder. If pulumi-kubeadm is
+ * used as a component in another Pulumi project, uses a private temporary folder instead, which is removed on exit.
  */
 export function writeClusterFiles(stack: Stack, cluster: Cluster): string {
     const folder = stack.isProgram ? resultsFolder(stack, cluster) : temporaryFolder();
@@ -25,8 +25,8 @@ export function writeClusterFiles(stack: Stack, cluster: Cluster): string {
     };
     if (usesAgent) {
         rmSync(join(folder, "login-key"), { force: true });
-        // Let ssh use the user's SSH agent, because the cluster was deployed with it. This applies even if an SSH key
-        // has since been added to the stack file.
+        // The cluster was deployed with the user's SSH agent, so ssh needs SSH_AUTH_SOCK. Restore that variable: the
+        // CLI unsets it if the stack file now configures an SSH key.
         revealAgent();
     }
     if (bastion === undefined) {
@@ -59,7 +59,7 @@ export function resultsFolder(stack: Stack, { component }: Pick<Cluster, "compon
     if (component === undefined) {
         return stack.folder;
     }
-    // The name is escaped, since a component's name may contain slashes or start with a dot.
+    // Escape the name of the KubeadmCluster component, since it may contain slashes or start with a dot.
     const folder = join(stack.folder, "clusters", encodeURIComponent(component).replace(/^\./, "%2E"));
     makePrivateFolder(folder);
     return folder;

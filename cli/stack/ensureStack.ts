@@ -70,8 +70,8 @@ async function ensureBuiltInStack(stack: Stack): Promise<void> {
     const exists = checkpointFile(stack) !== undefined;
     if (readIfPresent(saltFile) === "" || !exists) {
         copyFileSync(join(project, "Pulumi.yaml"), join(folder, "Pulumi.yaml"));
-        // If the stack exists at this point, its encryption salt is missing, perhaps after an interrupted `stack init`.
-        // Remove the stack and create it again. This is safe: `stack rm` refuses a stack that has resources.
+        // An interrupted `stack init` can leave a stack without a saved encryption salt. Remove such a stack and create
+        // it again. This is safe: `stack rm` refuses a stack that has resources.
         if (exists && (await failureOf(folder, "stack", "rm", "--yes", name)) !== undefined) {
             throw new Error(
                 `${saltFile} is missing, and the state of stack ${name} cannot be read without it; restore it from a backup. ${adoptionAdvice(stack)}`,

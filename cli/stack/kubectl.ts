@@ -11,9 +11,9 @@ import type { Stack } from "./stack";
 import { pointsAtLoopback, withTunnel } from "./tunnel";
 
 /**
- * Calls `action` with a kubectl binary and the arguments that connect it to the cluster. For speed, uses the kubeconfig
- * in `.state/STACK` where possible. Otherwise, for example if an SSH tunnel is needed, calls `beforePulumi` and then
- * reads the credentials from Pulumi.
+ * Calls `action` with a kubectl binary and the arguments that connect it to the cluster. Prefers the kubeconfig saved
+ * in `.state/STACK`. If that is not enough, for example because an SSH tunnel is needed, reads the credentials from
+ * Pulumi, which is slower. The callback `beforePulumi` runs just before that read.
  */
 export async function withKubectl<T>(
     stack: Stack,

@@ -20,7 +20,7 @@ export interface OwnedObject {
     readonly manager: "pulumi-kubeadm" | "kubeadm" | typeof fieldManager;
     /** Whether users and controllers may edit the object. If true, only its existence is checked. */
     readonly allowsEdits?: boolean;
-    /** The fields that the object must have. Their values are not compared. */
+    /** The desired manifest. Health checks verify that its fields exist in the live object, whatever their values. */
     readonly manifest: Manifest;
 }
 

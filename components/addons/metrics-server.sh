@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Deploys metrics-server, registers its APIService, or removes both, depending on $DO.
-# If the cluster already has another metrics API provider, this metrics-server is removed.
+# If a Service other than $SERVICE already serves the metrics API, the script only deletes the objects in $MANIFEST.
 : "${DO:?}" "${MANIFEST:?}" "${API:?}" "${SERVICE:?}"
 
 metrics_limit_seconds=300
@@ -37,8 +37,8 @@ remove() {
   kubectl delete --ignore-not-found --wait=false --filename - >/dev/null <<<"$1"
 }
 
-# Whether the APIService can be registered: a metrics-server pod is ready, or no node is Ready to run one. Registration
-# waits for this, because an unavailable APIService blocks the deletion of namespaces.
+# Whether a metrics-server pod is ready. Registering the APIService any earlier would block the deletion of namespaces.
+# Also succeeds if no node is Ready, since there is then no pod to wait for.
 has_metrics() {
   local pods
   has_ready_node || return 0

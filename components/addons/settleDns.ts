@@ -17,7 +17,7 @@ const script = new Script(
 export interface DnsArgs {
     readonly admin: Machine;
     readonly adminKubeconfig: pulumi.Output<string>;
-    /** Whether the cluster is configured with a single node. If so, the per-node CoreDNS DaemonSet is not needed. */
+    /** Whether the cluster is configured with a single node. Larger clusters get an extra CoreDNS DaemonSet. */
     readonly hasOneNode: boolean;
     /** settle-dns.sh runs again whenever the ID of one of these resources changes. */
     readonly follows: readonly pulumi.CustomResource[];
@@ -26,8 +26,9 @@ export interface DnsArgs {
 }
 
 /**
- * Deploys CoreDNS to every node and checks that each new or updated addon has a ready pod. This runs after all node
- * changes, because an addon may be down until the last node is updated.
+ * Adds a CoreDNS DaemonSet alongside kubeadm's CoreDNS Deployment, so that each node can answer its own DNS queries.
+ * Then waits until each new or updated addon has a ready pod. Runs after all node changes, because an addon may be down
+ * until the last node is updated.
  */
 export function settleDns(
     name: string,

@@ -30,7 +30,7 @@ import { type ClusterFacts, knownNodes } from "./clusterFacts";
 
 type Settings = ClusterFacts["settings"];
 
-/** The effect of a changed patch, by patch target. A patch's file name starts with its target. */
+/** What restarts when a kubeadm patch changes. The key is the patch target, with which the file name starts. */
 const effectByPatchTarget: Readonly<Record<string, SettingEffect>> = {
     "kube-apiserver": restarts.apiServer,
     "kube-controller-manager": restarts.controllerManager,
@@ -110,8 +110,8 @@ function onRemainingNodes(before: ClusterFacts, after: ClusterFacts, change: Cha
 }
 
 /**
- * How restarting the API servers affects clients: a pause if this `pulumi up` keeps at least two of the existing
- * control planes, otherwise an outage. Only those control planes can serve requests while another restarts.
+ * How restarting the API servers affects clients. If this `pulumi up` keeps at least two existing control planes, one
+ * serves requests while another restarts, so clients see only a pause. Otherwise there is an outage.
  */
 function apiServerRestart(before: ClusterFacts, after: ClusterFacts): Pick<Impact, "api"> {
     return { api: staying(before.controlPlaneNodes, after.controlPlaneNodes).length > 1 ? "pause" : "outage" };

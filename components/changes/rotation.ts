@@ -58,9 +58,9 @@ function newKeyRules(from: Rotation | undefined, after: ClusterFacts, newKey: nu
 }
 
 /**
- * The key rotation phases that the user may switch to. The order is `trust`, `sign`, `finish`. Machines must be at most
- * one phase apart, so an interrupted phase can only be completed or reverted. An interrupted change from `sign` to
- * `finish` cannot be reverted.
+ * The key rotation phases that the user may switch to. The order is `trust`, `sign`, `finish`, and machines must never
+ * be more than one phase apart. So if the last switch was interrupted, the only alternative to completing it is to go
+ * back. Going back from `finish` to `sign` is never allowed.
  */
 function allowedPhases(saved: RotationRecord | undefined, isComplete: boolean): Rotation[] {
     const current = saved?.to ?? neverRotated;

@@ -29,9 +29,9 @@ refuse_downgrade() {
     "set kubernetesVersion to $newest, and run \`pulumi up\` again to finish the upgrade"
 }
 
-# Whether all kubelets and API servers run KUBERNETES_VERSION or older. Ignores the nodes of autoscaling pools. They are
-# upgraded last, so they are never ahead in an upgrade. And an etcd restore does not replace them, so they may be newer
-# than the restored cluster.
+# Whether all kubelets and API servers run KUBERNETES_VERSION or older. Ignores the nodes of autoscaling pools, which
+# keep their newer version when an older etcd snapshot is restored. This cannot hide a half-finished upgrade, because
+# those nodes are upgraded last.
 nothing_is_newer() {
   local kubelets servers
   kubelets=$(kubectl get nodes --selector '!pulumi-kubeadm/pool' \

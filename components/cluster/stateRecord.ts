@@ -40,7 +40,10 @@ export class StateRecord extends pulumi.ComponentResource {
      * StateRecord, for example because of `--target`.
      */
     readonly isCurrent: Promise<boolean>;
-    /** A resource that depends on the whole cluster and is never replaced. */
+    /**
+     * The only Pulumi dependency of the `kubeconfig` output. It is created after the rest of the cluster. It is never
+     * replaced, so it cannot make Pulumi replace a provider that uses the kubeconfig.
+     */
     readonly anchor: pulumi.Resource;
 
     constructor(name: string, args: StateRecordArgs, opts: pulumi.ComponentResourceOptions) {

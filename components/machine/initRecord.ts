@@ -11,16 +11,16 @@ export interface InitRecordArgs extends Pick<RemoteScriptArgs, "script" | "value
     /** The machine on which the init script runs. */
     readonly machine: Machine;
     readonly admin: Machine;
-    /** The resources to wait for, or "exists" if an earlier `pulumi up` already initialized the cluster or etcd. */
+    /** The resources that the init script waits for, or "exists" if it already ran in an earlier `pulumi up`. */
     readonly after: readonly pulumi.Resource[] | "exists";
     /** Identifies the etcd snapshot that was last restored, if any. If it changes, the init script runs again. */
     readonly origin?: string;
 }
 
 /**
- * Declares the resource that initializes the cluster or etcd exactly once. In later runs of `pulumi up` (`after` is
- * "exists"), the resource no longer depends on the machines that it first waited for. Those dependencies could form a
- * cycle when a machine is replaced, because the new machine may itself wait for the other machines.
+ * Declares the resource that runs the init script of the cluster or of etcd, exactly once. Later runs of `pulumi up`
+ * declare it with an empty `dependsOn`. Keeping the original dependencies could cause a cycle when a machine is
+ * replaced, because the new machine may wait for machines that depend on this resource.
  */
 export function initRecord(
     name: string,

@@ -1,7 +1,8 @@
 /*
- * Lets `local.Command` resources call functions in the running Pulumi program (ADR 32). A Command runs a launcher
- * script, which sends the function's name over a Unix socket and prints the result. The script and the socket are
- * accessible only to the current user, and exist only during `pulumi up`.
+ * Lets a Pulumi resource run a TypeScript function of this program when the resource is created (ADR 32). The resource
+ * is a `local.Command` whose shell command runs a launcher script. That script sends the function's name to this
+ * process over a Unix socket, and prints the reply. Only the current user can access the script and the socket, and
+ * both exist only during `pulumi up`.
  */
 import { createHash } from "node:crypto";
 import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -12,8 +13,8 @@ import { withoutDependencies } from "../../base/withoutDependencies";
 import { quote } from "./script";
 
 /**
- * A function that a `local.Command` resource calls. Its result becomes the Command's stdout. `stop` is aborted if the
- * Command's process exits before the function returns.
+ * A function that the StepServer runs when a `local.Command` sends its name over the socket. The result becomes the
+ * Command's stdout. `stop` is aborted if the Command's process exits first.
  */
 type Handler = (stop: AbortController) => Promise<string>;
 
@@ -36,8 +37,8 @@ require("node:net").connect(process.argv[1])
 const longestSocketFolder = 70;
 
 /**
- * A Unix socket server that runs functions for `local.Command` resources. It closes once all those resources have
- * completed.
+ * A Unix socket server through which the shell command of a `local.Command` calls back into this Pulumi program. `add`
+ * registers a TypeScript function to call. The server closes when the last function is removed.
  */
 export class StepServer {
     private readonly handlers = new Map<string, Handler>();
@@ -55,7 +56,10 @@ export class StepServer {
         });
     }
 
-    /** Returns the shell command that calls `handler`. The command is the same on every computer. */
+    /**
+     * Registers `handler`, and returns a shell command that asks this server to run it. The command's text is the same
+     * on every computer, so that it causes no Pulumi diff.
+     */
     add(name: string, handler: Handler): pulumi.Output<string> {
         this.handlers.set(name, handler);
         return this.id.apply((id) => `sh "\${TMPDIR:-/tmp}/pulumi-kubeadm-$(id -u)/${id}" ${quote(name)}`);

@@ -18,9 +18,9 @@ import { needsServingCertificate, servingPatch } from "./serving";
 import { patchesOf } from "./steps";
 
 /**
- * Declares a Pulumi component for each YAML document that nodes share, such as the KubeletConfiguration. Returns a
- * `dependsOn` value that waits until Pulumi has registered the components, so that a policy violation stops the update
- * before the YAML reaches a node.
+ * Declares a Pulumi component for each YAML document that nodes share, such as the KubeletConfiguration, so that Pulumi
+ * policies can check it. Pass the result as the nodes' `dependsOn`. It resolves once the components are registered, so
+ * a policy violation stops the update before the YAML reaches a node.
  */
 export function declareDocuments(
     prefix: string,

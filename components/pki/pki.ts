@@ -32,7 +32,7 @@ export interface PkiArgs {
     readonly etcd: "stacked" | "external";
     /** How many days before expiry the certificates for external etcd are renewed. */
     readonly renewBeforeDays: number;
-    /** Fingerprints of the running cluster's CA keys, service account key and encryption seed. @default none */
+    /** Fingerprints of the running cluster's keys. `pulumi up` fails if a key no longer matches. @default none */
     readonly expected?: Fingerprints | undefined;
     /**
      * Whether Pulumi refuses to delete or replace the CA keys, service account key and encryption seed. @default false
@@ -145,8 +145,8 @@ function declareGenerations(
         return new Generation(name, { version, source, expected, protect: isProtected, parent });
     };
     const signing = declare(signingVersion(rotation), protect);
-    // Declare the other key version of a rotation, which is trusted but does not sign. It does not get Pulumi's
-    // `protect` option, because the next rotation phase may delete it.
+    // During a key rotation there are two sets of keys. Declare the set that is trusted but does not sign. Leave
+    // Pulumi's `protect` option off, because the next rotation phase may delete this set.
     const others = trustedVersions(rotation)
         .slice(1)
         .map((version) => declare(version, false));

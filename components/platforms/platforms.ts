@@ -16,8 +16,8 @@ export function endpointForNodes(config: ClusterConfig): string {
 }
 
 /**
- * Creates the machines of the configured platform. Each depends on `data`, a placeholder Pulumi resource that is
- * replaced whenever an etcd snapshot is restored.
+ * Creates the machines of the configured platform. They all depend on the marker resource `data`. Restoring an etcd
+ * snapshot replaces that marker, so that the machines are rebuilt.
  */
 export async function createPlatform(
     config: ClusterConfig,

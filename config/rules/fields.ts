@@ -43,7 +43,7 @@ const managedKubeProxyFields: Readonly<Record<string, string>> = {
     mode: "is controlled by the key kubeProxyMode; set that key instead",
 };
 
-/** The schema of a component's configuration file. */
+/** How to validate the configuration file of the kubelet or of kube-proxy. */
 interface Component {
     /** The `kind` of the configuration file, such as KubeletConfiguration. */
     readonly kind: string;
@@ -95,7 +95,10 @@ export function kubeletRules(config: ClusterConfig): string[] {
     ];
 }
 
-/** Adds the defaults of autoscaling pools to an error that involves them, since the user never wrote these values. */
+/**
+ * Autoscaling pools have their own defaults for some kubelet fields. If an error message names such a field, this
+ * appends the defaults, since the user cannot see them in the stack's configuration.
+ */
 function withAutoscalingDefaults(problem: string): string {
     const defaults = Object.entries(autoscalingKubelet);
     return defaults.some(([field]) => problem.includes(field))

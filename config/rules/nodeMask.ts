@@ -32,8 +32,8 @@ export function ipv6NodeMask(config: MaskConfig): number {
 }
 
 /**
- * Rejects a node CIDR mask that does not fit podSubnet, or a flag that kubeadm ignores. The caller prefixes the
- * returned error with the flag name.
+ * Validates one of the controller manager's `node-cidr-mask-size*` flags: it must be the right variant for this
+ * cluster, and its value must fit podSubnet. The caller prefixes the returned error with the flag name.
  */
 export function nodeMaskProblem(flag: string, config: MaskConfig): string | undefined {
     const { podSubnet, controllerManagerExtraArgs: flags } = config;

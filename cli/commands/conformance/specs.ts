@@ -19,8 +19,8 @@ interface SpecReport {
 }
 
 /**
- * The maximum number of specs in one batch. Results are saved after each batch. Smaller parallel batches would slow the
- * run down, because the next batch cannot start until the slowest spec has finished, which takes minutes.
+ * The maximum number of specs in one batch. Results are saved after each batch. Batches of parallel specs are large,
+ * because each batch ends with minutes of waiting for its slowest spec.
  */
 const specsInPart = { parallel: 200, serial: 10 };
 

@@ -34,7 +34,7 @@ export class Suite {
         return this.ginkgo("e2e.log", [`--procs=${procs}`, ...specs.map((spec) => `--focus=${focusOf(spec)}`)]);
     }
 
-    /** Runs all specs serially. In this mode, e2e.test writes junit_01.xml itself. */
+    /** Runs all specs serially in a single e2e.test run, which also writes the JUnit report junit_01.xml. */
     runWhole(): Promise<Result[]> {
         return this.ginkgo("e2e.log", [conformance], [`--report-dir=${this.args.folder}`]);
     }

@@ -90,8 +90,8 @@ export function archiveFiles(stack: Stack, wasDestroyed: boolean, keepsCluster =
 }
 
 /**
- * Removes `.state/STACK`. If the stack used another Pulumi backend, keeps the local file backend in that folder
- * (`backend/` and `passphrase`), because it may hold the state of a different cluster.
+ * Removes `.state/STACK`. That folder also holds the default Pulumi backend (`backend/` and `passphrase`). If the
+ * stack's state is stored elsewhere, those two are kept, because they may belong to a different cluster.
  */
 export function removeFiles(stack: Stack): void {
     const kept = usesBuiltInBackend(stack) ? [] : ["backend", "passphrase"];

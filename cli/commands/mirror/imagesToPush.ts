@@ -3,9 +3,9 @@ import { mayLackImage, registryAt } from "../../../components/mirror/registry";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 
 /**
- * Yields each image that is missing from all of its registry mirrors. A mirror that returns an error is not queried
- * again, since repeated failed logins could lock the account. The error is ignored here: `npm run mirror` reports it
- * when it checks the mirrors at the end.
+ * Yields each needed image that none of its registry mirrors has. After an error, a mirror is not queried again, since
+ * repeated failed logins could lock the account. Its images are skipped, and the final check of `npm run mirror`
+ * reports the error.
  */
 export async function* imagesToPush(config: ClusterConfig): AsyncGenerator<NeededImage> {
     const failed = new Set<string>();

@@ -55,10 +55,10 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
 };
 
 /**
- * Whether an object should exist. pulumi-kubeadm deliberately skips:
- * - its metrics-server, if the cluster has another one;
- * - its CoreDNS DaemonSet, if the CoreDNS Deployment is scaled to 0, or if a PodDisruptionBudget for CoreDNS lacks an
- *   integer minAvailable. Other kinds of budget do not work with DaemonSets.
+ * Whether an object should exist. There are two addons that pulumi-kubeadm does not always install:
+ * - metrics-server is skipped if a different Service already serves the metrics API.
+ * - node-dns, a DaemonSet of extra CoreDNS pods, is skipped if the CoreDNS Deployment is scaled to 0. It is also
+ *   skipped if a CoreDNS PodDisruptionBudget has no integer minAvailable, the only form that supports DaemonSets.
  */
 function isExpected({ step }: OwnedObject, live: Objects): boolean {
     if (step.startsWith("metrics-server-")) {
@@ -72,8 +72,8 @@ function isExpected({ step }: OwnedObject, live: Objects): boolean {
 
 function objectFindings(object: OwnedObject, live: LiveObject | undefined): Finding[] {
     const { title, path, step, manager } = object;
-    // After restoring an object that kubeadm created, also rerun settle-dns.sh (the Pulumi resource "dns"). That script
-    // deploys CoreDNS on each node and waits until kubeadm's addons are ready.
+    // Repairing one of kubeadm's objects reapplies kubeadm's addons. So also rerun the Pulumi resource "dns", which
+    // restores this program's DNS customizations and waits until the addons are ready.
     const steps = manager === "kubeadm" ? [step, "dns"] : [step];
     const fixes: Fix[] = [{ kind: "object", path }, ...steps.map((name) => ({ kind: "step" as const, name }))];
     if (live === undefined) {
@@ -82,8 +82,8 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
     const { annotations = {} } = live.metadata;
     const edits = editsOf(object, live).map((edit) => ({ ...edit, name: fieldName(edit.path) }));
     const outermost = edits.filter(({ name }) => !edits.some((other) => name.startsWith(`${other.name}.`)));
-    // Check separately for a workload scaled to 0. `editsOf` misses it, because spec.replicas then has no field
-    // manager.
+    // `editsOf` finds edits by their field manager. Scaling a workload to 0 leaves spec.replicas without one, so check
+    // for that separately.
     const hasReplicas =
         object.manifest.spec?.replicas !== undefined || (manager === fieldManager && !object.allowsEdits);
     const isStopped = hasReplicas && live.spec?.replicas === 0;
@@ -108,8 +108,8 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
 }
 
 /**
- * Reports unavailable pods in a workload that was installed from a Helm chart or manifest. If at least one pod is
- * available, the severity is lowered to "note".
+ * Reports unavailable pods in a workload that was installed from a Helm chart or manifest. The severity is "wrong" if
+ * no pod is available, and "note" otherwise.
  */
 function unavailableWorkload({ title, manager, manifest }: OwnedObject, live: LiveObject | undefined): Finding[] {
     if (live === undefined || manager !== fieldManager || !workloadKinds.includes(manifest.kind)) {

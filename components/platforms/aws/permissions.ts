@@ -233,8 +233,8 @@ export async function simulatePermissions(config: ClusterConfig): Promise<Permis
                 );
                 const results = await denied(permissions.actions, [`arn:${partition}:${resource}`]);
                 const actions = results.map(({ actionName }) => actionName);
-                // Simulate the denied actions again without a resource: only then does the simulator report missing
-                // condition keys.
+                // An action may have been denied only because the simulator lacks the value of a condition key. It
+                // reports such keys only if no resource ARN is given, so simulate again without one.
                 const unsure = actions.length === 0 ? [] : await denied(actions);
                 const unclear = unsure.filter(({ missingContextKeys }) => missingContextKeys.length > 0);
                 return { permissions, actions, unclear };

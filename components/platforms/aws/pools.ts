@@ -84,8 +84,8 @@ export class AwsPools extends pulumi.ComponentResource {
     };
 
     /**
-     * Creates the join token parameter and the pools' IAM role. Control planes can only write the parameter; pool
-     * instances can only read it.
+     * Creates the SSM parameter that holds the kubeadm join token, and the pools' IAM role. Control planes get write
+     * access to the parameter, and pool instances get read access.
      */
     private makeIdentity(name: string): Identity {
         const { tags, policies, controlPlaneRole } = this.args;
@@ -162,7 +162,10 @@ export class AwsPools extends pulumi.ComponentResource {
         );
     }
 
-    /** Makes the group wait for each new instance to join, and lets instances complete the lifecycle action. */
+    /**
+     * Creates the lifecycle hook that keeps a new instance pending until it has joined the cluster, and the IAM policy
+     * that lets the instance report that it has joined.
+     */
     private makeHook({ name }: AwsPoolSpec, group: autoscaling.Group, { role }: Identity): void {
         // Declare the hook a second time, as its own resource, because the AWS provider never updates
         // `initialLifecycleHooks`.

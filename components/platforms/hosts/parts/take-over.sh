@@ -12,16 +12,16 @@ take_over() {
     keep_originals "$state/before-adoption"
     touch "$state/unconverted" "$state/member"
   fi
-  # Remove the Node annotation that holds the old machine id. Otherwise keeps-its-name.sh would conclude that another
-  # machine has taken this node name, and would not let the kubelet start.
+  # Remove the Node annotation that holds the machine's id from before the adoption. keeps-its-name.sh would take the
+  # outdated id to mean that the Node belongs to a different machine, and would keep the kubelet from starting.
   if [[ -s /etc/kubernetes/kubelet.conf ]]; then
     clear_annotation "$(cat "$state/node-name" 2>/dev/null || echo "$NODE")"
   fi
-  # Add a marker file to $records. If that directory is empty, claim-machine.sh may conclude that nothing was ever
-  # installed here and discard $machine_of, the file that names the machine's owner.
+  # Make sure that the folder $records is not empty. Otherwise claim-machine.sh may consider the machine unused, and
+  # discard $machine_of, the file that says which cluster owns the machine.
   install -D --mode 0644 /dev/null "$records/adopted"
-  # Keep the modification time of $machine_of, or use 1970 if the file is new. clear-machine.sh treats CNI files that
-  # are older than $machine_of as the user's own, so the current time would make it leave this cluster's files behind.
+  # Backdate $machine_of to its previous modification time, or to 1970 if the file is new. When the machine is reset,
+  # clear-machine.sh keeps CNI files that are older than $machine_of. The adopted cluster's must not be among them.
   [[ -z $owner ]] || since=$(stat --format @%Y "$machine_of")
   put_file "$machine_of.adopted" 0644 "$CLUSTER"$'\n'"$IDENTITY"$'\n'"$NODE"
   touch --date "$since" "$machine_of.adopted"
