@@ -253,7 +253,7 @@ export const clusterKeys = {
     kubeletExtraArgs: { type: "map of flags", read: extraArgs, absent: "`{}`", example: "{v: 2}" },
     /**
      * Set to `external` if the nodes are initialized by a cloud controller manager that you install, otherwise `none`.
-     * A change applies only to nodes that join afterwards. See [cloud provider](#external-cloud-provider).
+     * A change requires replacing the running nodes. See [cloud provider](#external-cloud-provider).
      */
     cloudProvider: { type: "text", read: oneOf(["external", "none"]), absent: "`none`", example: "external" },
     /** KubeProxyConfiguration fields for all nodes. */

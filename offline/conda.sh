@@ -6,7 +6,7 @@
 # the output folder.
 conda_step() {
   [[ $arch == amd64 ]] ||
-    fail "$1 is available offline only for amd64, not $arch; use --online, or remove the key that needs it (ingress or charts)"
+    fail "$1 is available offline only for amd64, not $arch; use --online, or remove the config key that needs it (ingress or charts)"
   command -v micromamba >/dev/null || need_packages unzip zstd
   product_of[$1]=$products/$1-${3:0:12}
   step "$1 from conda-forge" "${product_of[$1]}" conda_program "$@"

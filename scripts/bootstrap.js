@@ -23,7 +23,7 @@ function fits(range) {
 
 function describeRange(range) {
     var least = range.replace(/^\D+/, "");
-    return range.charAt(0) === ">" ? least + " or newer" : least + " or a newer " + least.split(".")[0];
+    return range.charAt(0) === ">" ? least + " or newer" : least + " or a newer " + least.split(".")[0] + ".x";
 }
 
 function checkNode() {

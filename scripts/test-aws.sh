@@ -84,7 +84,7 @@ clean_up() {
   local account
   read -r account AWS_REGION <"$RUN/unfinished"
   AWS_DEFAULT_REGION=$AWS_REGION
-  [[ $(own_account) == "$account" ]] || refuse "use credentials of account $account, in which the last run has not cleaned up"
+  [[ $(own_account) == "$account" ]] || refuse "the last run has not been cleaned up; use credentials of account $account, where it ran"
   await_keeper --clean
   [[ ! -e $RUN/unfinished ]] || exit 1
 }

@@ -6,7 +6,7 @@ const kept = "its CRDs, namespaces and volumes are kept";
 const removalNotices: Readonly<Record<string, string>> = {
     traefik: "Ingresses and Gateways are kept, but no longer served",
     metallb: "the addresses of LoadBalancer Services stop answering",
-    "local-path": "existing volumes keep working, new claims stay pending",
+    "local-path": "existing volumes keep working, but new PVCs stay Pending",
     "gateway-api": "the CRDs, Gateways and routes are kept, but Traefik no longer serves the routes",
 };
 

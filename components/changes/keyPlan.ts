@@ -65,7 +65,7 @@ function newKeyRules({ pki = {} }: KeyConfig, saved: SavedKeys, version: number,
     );
     if (isReused || (version > 1 && pki.encryptionKeys !== undefined)) {
         return [
-            "pki: contains keys that this rotation replaces; supply only new keys and no encryptionKeys, or remove pki to have new keys generated",
+            "pki: contains keys that this rotation replaces; supply only new keys and omit pki.encryptionKeys, or remove pki to have new keys generated",
         ];
     }
     return Object.values(authorities).flatMap(({ field }) => {

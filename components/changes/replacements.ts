@@ -180,7 +180,7 @@ function adminRules(before: Cluster, after: Cluster): string[] {
     return machine === undefined || leaving.length === 0
         ? []
         : [
-              `${machine} cannot be replaced or get a new SSH login in an update that removes nodes (${leaving.join(", ")}), ` +
+              `${machine} cannot be replaced or have its SSH login changed in an update that removes nodes (${leaving.join(", ")}), ` +
                   "because the removal runs kubectl on that machine; update the machine first, and remove the nodes afterwards",
           ];
 }

@@ -82,7 +82,7 @@ export function machineProblems(name: string, report: Report, facts: ClusterFact
             ),
             ...unless(
                 isOurs,
-                `this machine is listed as a load balancer, but has no HAProxy that trusts pki.ca; if you run your own load balancer, rename this hosts entry to "${admin}", so that the machine only runs kubectl`,
+                `this machine is listed as a load balancer, but has no HAProxy that trusts pki.ca; if you run your own load balancer, rename this entry of the "hosts" key to "${admin}", so that the machine only runs kubectl`,
             ),
         ];
     }
@@ -129,7 +129,7 @@ function controlPlaneProblems(report: Report, facts: ClusterFacts, pki: GivenPki
         ...(["podSubnet", "serviceSubnet", "dnsDomain"] as const).flatMap((key) =>
             differs(key, report[key], facts[key]),
         ),
-        ...unless(unlisted.length === 0, `the hosts setting has no entry for the nodes ${unlisted.join(", ")}`),
+        ...unless(unlisted.length === 0, `the "hosts" key has no entry for the nodes ${unlisted.join(", ")}`),
         ...unless(
             report["converted"] !== undefined || facts.cni === "none",
             "the cluster already has a CNI plugin; to keep it, set `cni: none`",

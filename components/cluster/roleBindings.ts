@@ -60,7 +60,7 @@ async function warnOfMissingRoles(grants: readonly Grant[], api: ClusterApi): Pr
     const found = names.length === 0 ? [] : await api.list(`clusterroles.${apiGroup}`, ...names, "--ignore-not-found");
     for (const { name, role } of grants) {
         if (!found.some(({ metadata }) => metadata.name === role)) {
-            api.client.warn(`the kubeconfig ${name} has no rights until the ClusterRole ${role} exists`);
+            api.client.warn(`the kubeconfig ${name} has no permissions until the ClusterRole ${role} exists`);
         }
     }
 }

@@ -146,7 +146,7 @@ export interface KubeadmClusterArgs {
     kubeletExtraArgs?: pulumi.Input<Record<string, any>>;
     /**
      * Set to `external` if the nodes are initialized by a cloud controller manager that you install, otherwise
-     * `none`. A change applies only to nodes that join afterwards.
+     * `none`. A change requires replacing the running nodes.
      */
     cloudProvider?: pulumi.Input<string>;
     /**

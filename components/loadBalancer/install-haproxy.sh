@@ -14,7 +14,7 @@ main() {
       fail "HAProxy is not installed, and apt-get is not available" "the machine is neither Debian nor Ubuntu" \
         "install HAProxy, then run \`pulumi up\` again"
     # Retry `apt-get update`: apt can wait for the dpkg lock, but fails at once if the package lists are locked.
-    wait_for 300 "the package lists" apt-get --quiet update ||
+    wait_for 300 "apt-get update to succeed" apt-get --quiet update ||
       fail "apt-get update failed: $LAST_SEEN" "another process holds apt's lock, or the package repositories are unreachable" \
         "fix the reported error, then run \`pulumi up\` again"
     DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=300 install --yes --quiet haproxy >/dev/null

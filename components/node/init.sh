@@ -47,7 +47,7 @@ main() {
 refuse_second_cluster() {
   wait_for 15 "the API server behind the endpoint to stop answering" endpoint_is_free ||
     fail "a cluster with this CA answers at $ENDPOINT" "another control plane already serves this cluster" \
-      "a cluster is initialized only once; if this Pulumi state is outdated, import the current one"
+      "a cluster is initialized only once; if this Pulumi state is outdated, import the latest state"
 }
 
 endpoint_is_free() {

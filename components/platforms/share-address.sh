@@ -17,7 +17,7 @@ main() {
   systemctl reload-or-restart keepalived ||
     fail "keepalived does not start: $(journal_tail keepalived)" "this keepalived version probably lacks a required option" "install a newer keepalived"
   wait_for 30 "a machine to hold the virtual IP $VIRTUAL_ADDRESS" address_is_held ||
-    fail "no machine has $VIRTUAL_ADDRESS" "keepalived runs here, but the machine that holds the address is unreachable" \
+    fail "no machine has $VIRTUAL_ADDRESS" "keepalived runs here, but the machine that should hold the address is unreachable" \
       "see journalctl -u keepalived, and allow VRRP (IP protocol 112) and TCP port 6443 between the machines"
   checksum >>"$address_shares"
 }
@@ -41,11 +41,11 @@ refuse_existing_keepalived() {
 save_desired_config() {
   local interface
   interface=$(ip -4 -oneline address show to "$ADDRESS" | awk '{print $2; exit}')
-  [[ -n $interface ]] || fail "no interface has $ADDRESS" "the address in hosts is not assigned to the machine itself, as with NAT" \
-    "with virtualAddress, each machine's address in hosts must be on one of its interfaces"
+  [[ -n $interface ]] || fail "no interface has $ADDRESS" "the address under the \"hosts\" key is not assigned to the machine itself, as with NAT" \
+    "with virtualAddress, each machine's configured address must be on one of its interfaces"
   [[ -n $(ip -4 route show match "$VIRTUAL_ADDRESS" dev "$interface" scope link) ]] ||
-    fail "$VIRTUAL_ADDRESS is not in the network of $interface, which has $ADDRESS" "a virtual address can only move within one subnet" \
-      "choose a free address of the network that the machines share"
+    fail "$VIRTUAL_ADDRESS is not in the subnet of $interface, whose address is $ADDRESS" "a virtual address can only move within one subnet" \
+      "choose a free address in the machines' subnet"
   put_file "$address_config" 0600 "\$interface=$interface"$'\n'"$CONFIG"
 }
 
@@ -55,7 +55,7 @@ install_keepalived() {
   command -v apt-get >/dev/null ||
     fail "keepalived is not installed, and apt-get is not available" "the machine is neither Debian nor Ubuntu" \
       "install keepalived, then run \`pulumi up\` again"
-  wait_for 300 "the package lists" apt-get --quiet update ||
+  wait_for 300 "apt-get update to succeed" apt-get --quiet update ||
     fail "apt-get update failed: $LAST_SEEN" "another process holds apt's lock, or the package repositories are unreachable" \
       "fix the reported error, then run \`pulumi up\` again"
   DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=300 install --yes --quiet keepalived >/dev/null

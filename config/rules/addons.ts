@@ -6,7 +6,8 @@ import type { ClusterConfig } from "../clusterConfig";
 export const publicAddonKeys = ["charts", "manifests", "traefik"] as const;
 
 export function secretInPublicKey(key: (typeof publicAddonKeys)[number]): string {
-    const advice = key === "traefik" ? "use plain values" : "move the secret to addonSecrets (docs/charts.md#secrets)";
+    const advice =
+        key === "traefik" ? "use only non-secret values" : "move the secret to addonSecrets (docs/charts.md#secrets)";
     return `${key}: contains a secret, but this key's value appears in plain text in previews and the state; ${advice}`;
 }
 

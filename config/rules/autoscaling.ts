@@ -30,7 +30,7 @@ function problems(key: string, { autoscaling, labels }: WorkerPool, platform: st
             .filter(isReservedLabel)
             .map(
                 (label) =>
-                    `${key}: label ${label}: a kubelet may not set this label on its own node; ` +
+                    `${key}: label ${label}: this label is reserved, so a node that joins by itself cannot set it; ` +
                     "use the prefix node.kubernetes.io/ or one of your own, such as example.com/",
             ),
     ];

@@ -75,7 +75,7 @@ const own: Readonly<Record<string, string>> = {
     "plugins.io.containerd.cri.v1.images.registry": "is controlled by the key registryMirrors; set that key instead",
     "plugins.io.containerd.cri.v1.images.pinned_images.sandbox":
         "is set automatically to the pause image that kubeadm expects; leave it out",
-    "plugins.io.containerd.cri.v1.runtime.cni": "is managed by the pod network; leave it out",
+    "plugins.io.containerd.cri.v1.runtime.cni": "is managed by the CNI plugin; leave it out",
     "plugins.io.containerd.cri.v1.runtime.containerd.runtimes.runc.options.SystemdCgroup":
         "is set automatically to match the kubelet; leave it out",
 };

@@ -84,7 +84,7 @@ function pairProblems(config: ClusterConfig, dual: SubnetKey): string[] {
     const single = subnetKeys.find((key) => ipv6Part(config[key]) === undefined);
     if (single !== undefined) {
         return [
-            `${single}: ${config[single]} has no IPv6 CIDR, but ${dual} is dual stack; for example ${config[single]},${examples[single]}`,
+            `${single}: ${config[single]} has no IPv6 CIDR, but ${dual} is dual stack; add one, for example ${config[single]},${examples[single]}`,
         ];
     }
     const pods = ipv6Part(config.podSubnet) ?? "";

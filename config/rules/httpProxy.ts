@@ -10,6 +10,6 @@ export function httpProxyRules(config: ClusterConfig): string[] {
         ? []
         : [
               "httpProxy: is not supported with autoscaling pools; " +
-                  "give the pools a fixed count, or replace httpProxy with the keys mirror and registryMirrors",
+                  "give the pools a fixed count, or replace httpProxy with the `mirror` and `registryMirrors` keys",
           ];
 }

@@ -25,7 +25,7 @@ export const kubeletCombinations: readonly Combination[] = [
         fields.value("cgroupsPerQOS") === false &&
         (fields.value("enforceNodeAllocatable") === undefined ||
             fields.list("enforceNodeAllocatable").some((entry) => entry !== "none")) &&
-        "cgroupsPerQOS: false needs enforceNodeAllocatable: [none]",
+        "cgroupsPerQOS: can be false only if enforceNodeAllocatable is [] or [none]",
     (fields) =>
         fields.has("systemCgroups") && !fields.has("cgroupRoot") && "systemCgroups requires cgroupRoot to be set",
     (fields) =>

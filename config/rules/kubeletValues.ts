@@ -73,7 +73,7 @@ export const kubeletChecks: Checks = {
     ),
     ...forAll(
         ["shutdownGracePeriod", "shutdownGracePeriodCriticalPods"],
-        textThat((text) => secondsOf(text) === 0 || secondsOf(text) >= 1, "is too short; use 0s, or 1s or more"),
+        textThat((text) => secondsOf(text) === 0 || secondsOf(text) >= 1, "is too short; use either 0s or at least 1s"),
     ),
 
     containerLogMaxSize: textThat((text) => !Number.isNaN(quantityOf(text)), "is not a quantity; for example 10Mi"),

@@ -40,7 +40,7 @@ function corednsProblem(tag: string, version: string): string | undefined {
     return own === undefined ||
         (namesOf("corednsVersions", version).includes(tag) && compareVersions(`v${tag}`, own) <= 0)
         ? undefined
-        : `whose tag kubeadm does not know, so later updates would fail; use ${own}, or a digest without a tag`;
+        : `but kubeadm does not know that tag, so later updates would fail; use ${own}, or a digest without a tag`;
 }
 
 function skewProblem(tag: string, allowed: number | undefined, version: string): string | undefined {

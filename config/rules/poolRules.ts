@@ -76,7 +76,7 @@ export function nodeListRules(config: ClusterConfig, platform: PlatformTraits): 
             .map(
                 (name) =>
                     `withoutNodes: ${name} is a control plane, and removing it would leave an even number of control planes; ` +
-                    "lower controlPlaneNodes, or, to rebuild the node, list it under the config key replace",
+                    'reduce controlPlaneNodes, or add the node to the "replace" list to rebuild it',
             ),
         ...listProblems(config, "replace", [...etcdNames(config), ...inFront]),
         ...config.replace

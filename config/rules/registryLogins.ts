@@ -11,7 +11,7 @@ export function registryLoginRules(config: ClusterConfig): string[] {
     return [
         ...registries
             .filter((registry) => !isRegistry(registry))
-            .map((registry) => `registryLogins: "${registry}" is not a host; for example harbor.example.com`),
+            .map((registry) => `registryLogins: "${registry}" is not a host; use a name such as harbor.example.com`),
         ...(registries.length > 0 && autoscalingPools(config).length > 0
             ? ["registryLogins: is not supported with autoscaling pools; use ECR, or imagePullSecrets in the pods"]
             : []),

@@ -31,7 +31,7 @@ export function registryMirrorRules({ registryMirrors: mirrors }: ClusterConfig)
 export function registryCaRules({ registryCas }: ClusterConfig): string[] {
     return Object.keys(registryCas)
         .filter((registry) => !isRegistry(registry))
-        .map((registry) => `registryCas: "${registry}" is not a host; for example harbor.example.com`);
+        .map((registry) => `registryCas: "${registry}" is not a host; use a name such as harbor.example.com`);
 }
 
 function isMirror(url: string): boolean {

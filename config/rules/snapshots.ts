@@ -10,8 +10,8 @@ export function snapshotRules({ etcdSnapshots: { every, keep } }: ClusterConfig)
     return [
         ...(every === "never" || minutesOf(every) !== undefined
             ? []
-            : [`etcdSnapshots: every "${every}" is not known; use ${intervals.join(", ")} or never`]),
-        ...(keep >= 1 && keep <= maxKept ? [] : [`etcdSnapshots: keep ${keep} is not between 1 and ${maxKept}`]),
+            : [`etcdSnapshots: every: "${every}" is not known; use ${intervals.join(", ")} or never`]),
+        ...(keep >= 1 && keep <= maxKept ? [] : [`etcdSnapshots: keep: ${keep} is not between 1 and ${maxKept}`]),
     ];
 }
 

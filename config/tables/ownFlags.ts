@@ -103,7 +103,7 @@ export const ownFlags: Readonly<Record<ExtraArgsKey, Readonly<Record<string, str
         "peer-trusted-ca-file": certificates,
         "strict-reconfig-check": "must stay true, or a membership change could lose quorum; leave it out",
         "trusted-ca-file": certificates,
-        "unsafe-no-fsync": "loses data when a machine crashes; leave it out",
+        "unsafe-no-fsync": "makes etcd lose data if a machine crashes; leave it out",
         "wal-dir": "must not change, or etcd would not find its data after a restart or restore; leave it out",
     },
 };

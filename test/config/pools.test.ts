@@ -337,7 +337,7 @@ describe("the keys withoutNodes and replace", () => {
             given: { withoutNodes: ["control-plane-2"] },
             expected: [
                 "withoutNodes: control-plane-2 is a control plane, and removing it would leave an even number of control planes; " +
-                    "lower controlPlaneNodes, or, to rebuild the node, list it under the config key replace",
+                    'reduce controlPlaneNodes, or add the node to the "replace" list to rebuild it',
             ],
         },
         {

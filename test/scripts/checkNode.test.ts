@@ -17,7 +17,7 @@ describe("Node", () => {
         it(`${version} is refused, with a list of supported versions`, () => {
             assert.deepEqual(check(version), {
                 status: 1,
-                stderr: `you are running Node ${version}; this project needs Node 20.19 or a newer 20, or 22.13 or newer\n`,
+                stderr: `you are running Node ${version}; this project needs Node 20.19 or a newer 20.x, or 22.13 or newer\n`,
             });
         });
     });

@@ -89,7 +89,7 @@ function missingKeys(machine: SeenMachine, config: ClusterConfig): string[] {
         )
         .filter((text) => !configured.includes(text));
     return messagesOf([
-        [settings.some((text) => !text.includes(".auth]")), `the settings of ${folder} in containerd`],
+        [settings.some((text) => !text.includes(".auth]")), `the settings from ${folder} under the "containerd" key`],
         [settings.some((text) => text.includes(".auth]")) && isEmpty(config.registryLogins), "registryLogins"],
         [has(`${folder}environment`) && config.httpProxy === undefined, "httpProxy"],
         [has("/etc/sysctl.d/") && isEmpty(config.sysctls), "sysctls"],

@@ -72,7 +72,7 @@ async function readWithAgent(access: Access, folder: string, socket: string): Pr
         };
     };
     const machines = await pMap(hosts, read, { concurrency: jump === undefined ? machinesAtOnce : 8 });
-    throwAll("The key hosts", problems.sort());
+    throwAll('The "hosts" key', problems.sort());
     return machines;
 }
 

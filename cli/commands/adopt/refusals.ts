@@ -106,10 +106,13 @@ function nodeRefusals(seen: Seen, machine: SeenMachine): string[] {
     const hasIpv6 = isDualStack({ podSubnet: textAt(seen.cluster, "networking.podSubnet") });
     return messagesOf([
         [hasIpv6 && ipv6 === undefined, "the Node has no IPv6 InternalIP; give the kubelet --node-ip=IPV4,IPV6"],
-        [hasIpv6 && ipv6 !== undefined && ipv6 !== machine.ipv6Address, `set ipv6Address: ${ipv6 ?? ""} in hosts`],
+        [
+            hasIpv6 && ipv6 !== undefined && ipv6 !== machine.ipv6Address,
+            `set ipv6Address: ${ipv6 ?? ""} under the "hosts" key`,
+        ],
         [
             isControlPlane !== seen.controlPlanes.includes(machine),
-            `wrong role; name it ${isControlPlane ? "control-plane" : "worker"}-N in hosts`,
+            `wrong role; name this machine ${isControlPlane ? "control-plane" : "worker"}-N under the "hosts" key`,
         ],
         [!runtime.startsWith("containerd:"), `the runtime is ${runtime}; only containerd is supported`],
         [

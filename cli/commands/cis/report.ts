@@ -57,7 +57,7 @@ export function reportOf(checks: readonly Check[], isHardened: boolean): { text:
         machines: failed.filter((check) => check.number === number).map(({ machine }) => machine),
         reason:
             knownFailures[number] ??
-            (!isHardened && passWhenHardened.includes(number) ? "passes with hardened: true" : undefined),
+            (!isHardened && passWhenHardened.includes(number) ? "would pass if you set hardened: true" : undefined),
     }));
     const lines = failures.map(
         ({ title, machines, reason }) => `${title}\n  on ${machines.join(", ")}\n  ${reason ?? "NOT EXPLAINED"}`,

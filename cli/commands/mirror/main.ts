@@ -97,7 +97,7 @@ async function report(config: ClusterConfig, { architectures, into }: Options): 
             ? "to add the missing files, run again with --into FOLDER, the folder that the web server serves"
             : `copy ${into} to the web server`;
     const lines = [
-        ...(config.mirror === undefined ? ["files are downloaded from upstream: `mirror` is not configured"] : []),
+        ...(config.mirror === undefined ? ["files are downloaded from upstream: the `mirror` key is not set"] : []),
         ...unmirrored.map(
             ({ name, registry }) => `${name} is pulled from upstream: registryMirrors has no entry for ${registry}`,
         ),

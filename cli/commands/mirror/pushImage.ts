@@ -84,7 +84,7 @@ async function isOfflineBuild(archive: string): Promise<boolean> {
 function linkArchive(from: string, { name }: NeededImage, folder: string): string {
     const path = `images/${name}.tar`;
     if (!isIntact(from, { path })) {
-        throw new Error(`${from} has no ${path} that matches its ${checksumFile}`);
+        throw new Error(`${path} in ${from} is missing, or does not match ${checksumFile}`);
     }
     const link = join(folder, "image.tar");
     symlinkSync(join(from, path), link);

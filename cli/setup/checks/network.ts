@@ -53,7 +53,7 @@ function conflict(subnet: Subnet, networks: Networks): string | undefined {
     for (const { name, subnets } of networks.ofDocker) {
         const found = subnets.find(overlaps(subnet));
         if (found !== undefined) {
-            return `overlaps ${found} of Docker's network ${name}`;
+            return `overlaps ${found}, used by the Docker network ${name}`;
         }
     }
     const own = networks.addresses.find(isIn);

@@ -51,7 +51,7 @@ all_others_vote() {
   is_learner=$(awk -F', ' -v own="https://$ADDRESS:2380" '$4 == own {print $6}' <<<"$members")
   [[ $is_learner == false ]] || return 0
   if (($(wc -l <<<"$members") < $1)); then
-    echo "$(wc -l <<<"$members") members, but $1 are configured: $(awk -F', ' '{print $3}' <<<"$members" | paste -sd' ')"
+    echo "etcd has $(wc -l <<<"$members") members, but $1 are configured: $(awk -F', ' '{print $3}' <<<"$members" | paste -sd' ')"
     return 1
   fi
   endpoints=$(awk -F', ' -v own="https://$ADDRESS:2380" '$4 != own {print $5}' <<<"$members" | paste -sd,)

@@ -8,7 +8,7 @@ etcdctl() {
     --output jsonpath='{range .items[?(@.status.phase=="Running")]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}' |
     awk -v own="etcd-$NODE" '$1 == own {next} $2 == "True" {ready = $1; exit} first == "" {first = $1} END {print ready == "" ? first : ready}')
   if [[ -z $pod ]]; then
-    echo "no etcd member runs on another node" >&2
+    echo "no other node has a running etcd member" >&2
     return 1
   fi
   # Set a time limit, because --request-timeout does not stop a `kubectl exec` that has lost its connection.

@@ -43,7 +43,7 @@ explain_drain() {
       "free capacity on other nodes, add a replica, or relax the budget"
   fi
   while read -r namespace pod; do
-    seen+=("pod $namespace/$pod does not terminate")
+    seen+=("pod $namespace/$pod has not terminated")
   done < <(pods_in 's/^.*error when waiting for pod "([^"]+)" in namespace "([^"]+)".*/\2 \1/p')
   if ((${#seen[@]} > 0)); then
     fail "the drain of $NODE timed out: $(join_lines "${seen[@]}")" "the pod needs more than $drain_limit_seconds s to terminate, or a finalizer blocks its deletion" \

@@ -33,7 +33,7 @@ check_router_advertisements() {
   local interface
   for interface in $(ip -6 route show default proto ra | sed --quiet 's/.* dev \([^ ]*\).*/\1/p'); do
     [[ $(ipv6_setting "$interface" accept_ra) != 1 ]] ||
-      problem ipv6-route "forwarding would remove the IPv6 default route; set net.ipv6.conf.${interface//.//}.accept_ra=2 in /etc/sysctl.d"
+      problem ipv6-route "enabling IPv6 forwarding would remove the IPv6 default route; set net.ipv6.conf.${interface//.//}.accept_ra=2 in /etc/sysctl.d"
   done
 }
 

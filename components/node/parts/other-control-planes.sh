@@ -42,7 +42,7 @@ quorum_survives_restart() {
   declared=$(declared_members) || return 1
   voters=$(etcdctl_at https://127.0.0.1:2379 member list | awk -F', ' '$6 == "false" {print $3, $4, $5}') || return 1
   if (($(wc -l <<<"$voters") < declared)); then
-    echo "$(wc -l <<<"$voters") voting members, but $declared are configured: $(cut -d' ' -f1 <<<"$voters" | paste -sd' ')"
+    echo "$(wc -l <<<"$voters") of $declared configured members can vote: $(cut -d' ' -f1 <<<"$voters" | paste -sd' ')"
     return 1
   fi
   if grep --quiet ' $' <<<"$voters"; then

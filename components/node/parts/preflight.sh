@@ -82,7 +82,7 @@ check_endpoint() {
   done
   case $seen in
     *"Name or service not known"* | *"name resolution"*)
-      problem endpoint "the name $host of controlPlaneEndpoint does not resolve here; check DNS" ;;
+      problem endpoint "the controlPlaneEndpoint host $host does not resolve here; check DNS" ;;
     *"No route"* | *"unreachable"*)
       problem endpoint "no route from $ADDRESS to $ENDPOINT; check the routes and the load balancer address" ;;
     *)

@@ -15,7 +15,7 @@ export function awsBastionRules({ awsBastion: bastion, awsBastionKey: key, awsVp
         ...(isHost(host)
             ? []
             : [
-                  `awsBastion: host: "${host}" is neither a name nor an address; ${hostHint(host, "bastion.example.com")}`,
+                  `awsBastion: host: "${host}" is neither a hostname nor an IP address; ${hostHint(host, "bastion.example.com")}`,
               ]),
         ...[
             ["user", userProblem(user)],

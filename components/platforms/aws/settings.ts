@@ -98,11 +98,11 @@ export const awsMachines: Reader<Readonly<Record<string, AwsMachineSettings>>> =
 });
 
 export const awsBastion: Reader<AwsBastionSettings> = (value) => {
-    const given = mapWith("a bastion has", bastionFields, value);
+    const given = mapWith("the required fields are", bastionFields, value);
     const own = (field: (typeof bastionFields)[number]): string => {
         const value = given[field];
         if (value === undefined) {
-            throw new Error(`${field} is missing; a bastion has ${bastionFields.join(", ")}`);
+            throw new Error(`${field} is missing; the required fields are ${bastionFields.join(", ")}`);
         }
         return text(value).trim();
     };

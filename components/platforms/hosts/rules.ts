@@ -92,7 +92,7 @@ function nameRules(config: ClusterConfig): string[] {
 function adminRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: ClusterConfig): string[] {
     const [balances, administers] = [loadBalancer in given, admin in given];
     if (balances && administers) {
-        return [`hosts: kubectl runs on the ${loadBalancer}, so ${admin} is not needed; remove the ${admin} entry`];
+        return [`hosts: kubectl runs on "${loadBalancer}", so the machine "${admin}" is not needed; remove its entry`];
     }
     if (!balances && !administers) {
         return [
@@ -151,7 +151,7 @@ function hostProblems(config: ClusterConfig, name: string, settings: HostSetting
             "host",
             host === undefined || isHost(host)
                 ? undefined
-                : `"${host}" is neither a name nor an address; ${hostHint(host, "node.example.com")}`,
+                : `"${host}" is neither a hostname nor an IP address; ${hostHint(host, "node.example.com")}`,
         ],
         ["port", port === undefined ? undefined : portProblem(port)],
         ["user", userProblem(user, port)],

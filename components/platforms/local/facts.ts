@@ -49,7 +49,7 @@ export function localChanges(before: LocalFacts, after: LocalFacts): PlatformCha
         refusals: [
             ...(more < 0
                 ? [
-                      "localLoadBalancers: cannot change from 2 to 1 while the cluster runs; keep 2, or delete the cluster and all its data with npm stop, then create a new one",
+                      "localLoadBalancers: cannot go from 2 load balancers to 1 while the cluster runs; keep 2, or delete the cluster and all its data with npm stop, then create a new one",
                   ]
                 : []),
             ...(before.localSshPort === after.localSshPort

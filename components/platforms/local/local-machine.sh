@@ -13,7 +13,7 @@ main() {
     return
   fi
   docker image inspect "$IMAGE" >/dev/null 2>&1 ||
-    fail "there is no image $IMAGE" "this computer was not prepared for platform local" "run \`npm start\`, which prepares it"
+    fail "there is no image $IMAGE" "this computer was not prepared for local clusters" "run \`npm start\`, which prepares it"
   create_container
   if [[ -n $PUBLISH ]]; then
     docker network connect "$CLUSTER-published" "$container"

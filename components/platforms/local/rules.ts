@@ -37,7 +37,7 @@ function pairRules({ localLoadBalancers: count, localSshPort }: ClusterConfig): 
     }
     return count === 2 && localSshPort !== undefined
         ? [
-              `localLoadBalancers: 2 adds no redundancy when localSshPort is set, because all SSH then goes through ${loadBalancer}; use 1`,
+              `localLoadBalancers: a second load balancer adds no redundancy when localSshPort is set, because all SSH then goes through ${loadBalancer}; use 1`,
           ]
         : [];
 }

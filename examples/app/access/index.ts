@@ -13,7 +13,7 @@ export = async (): Promise<Outputs> => {
     const kubeconfig: unknown = pulumi.runtime.unwrapRpcSecret(fieldsOf(kubeconfigs)[entry]);
     if (typeof kubeconfig !== "string") {
         throw new pulumi.RunError(
-            `cannot read the kubeconfig ${entry} of stack ${cluster}; add it to the key kubeconfigs there and update that stack, or check that you can decrypt its secrets`,
+            `cannot read the kubeconfig ${entry} of stack ${cluster}; add it to the "kubeconfigs" key of that stack and update the stack, or check that you can decrypt its secrets`,
         );
     }
     return { kubeconfig: pulumi.secret(kubeconfig), controlPlaneEndpoint, nodes, apps };

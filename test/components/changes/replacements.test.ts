@@ -77,7 +77,7 @@ describe("replacing a node's machine", () => {
     const addresses = (net: string) =>
         Object.fromEntries(members.map((name, index) => [name, `10.0.${net}.3${index + 1} key`]));
     const adminMoves = (machine: string) =>
-        `hosts: ${machine} cannot be replaced or get a new SSH login in an update that removes nodes (worker-1), ` +
+        `hosts: ${machine} cannot be replaced or have its SSH login changed in an update that removes nodes (worker-1), ` +
         "because the removal runs kubectl on that machine; update the machine first, and remove the nodes afterwards";
     const only =
         "replace: control-plane-1 is the only control plane, so no other machine holds the cluster's data; " +

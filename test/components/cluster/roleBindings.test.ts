@@ -20,7 +20,7 @@ describe("the bindings of named kubeconfigs", () => {
             [
                 deletion,
                 "apply ClusterRoleBinding /u1:own",
-                "the kubeconfig a has no rights until the ClusterRole own exists",
+                "the kubeconfig a has no permissions until the ClusterRole own exists",
             ],
         ],
     ] as const) {

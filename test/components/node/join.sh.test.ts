@@ -207,8 +207,8 @@ describe("join.sh", () => {
     });
 
     const unable = [
-        { part: "get pods", seen: "the etcd member of an interrupted join could not be removed" },
-        { part: "delete node", seen: "the Node of an interrupted join could not be deleted: refused" },
+        { part: "get pods", seen: "the etcd member left by an interrupted join could not be removed" },
+        { part: "delete node", seen: "the Node left by an interrupted join could not be deleted: refused" },
     ];
 
     unable.forEach(({ part, seen }) => {

@@ -134,7 +134,7 @@ describe("share-address.sh", () => {
             change: () => {
                 node.stub("ip", { "address show to 10.0.0.11": "echo '2: eth0    inet 10.0.0.11/32'" });
             },
-            seen: /seen: {4}10\.0\.0\.10 is not in the network of eth0, which has 10\.0\.0\.11\n/,
+            seen: /seen: {4}10\.0\.0\.10 is not in the subnet of eth0, whose address is 10\.0\.0\.11\n/,
         },
         {
             title: "a machine behind NAT",

@@ -64,7 +64,7 @@ describe("an autoscaling pool", () => {
         {
             pool: { ...batch, labels: { "topology.kubernetes.io/zone": "here", "node.kubernetes.io/tier": "a" } },
             problem:
-                `${key}: label topology.kubernetes.io/zone: a kubelet may not set this label on its own node; ` +
+                `${key}: label topology.kubernetes.io/zone: this label is reserved, so a node that joins by itself cannot set it; ` +
                 "use the prefix node.kubernetes.io/ or one of your own, such as example.com/",
         },
     ];

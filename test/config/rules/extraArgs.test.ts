@@ -43,7 +43,7 @@ describe("extra flags", () => {
                 "etcdExtraArgs: wal-dir must not change, or etcd would not find its data after a restart or restore; leave it out",
                 "etcdExtraArgs: strict-reconfig-check must stay true, or a membership change could lose quorum; " +
                     "leave it out",
-                "etcdExtraArgs: unsafe-no-fsync loses data when a machine crashes; leave it out",
+                "etcdExtraArgs: unsafe-no-fsync makes etcd lose data if a machine crashes; leave it out",
                 "etcdExtraArgs: discovery-srv controls etcd membership, which is configured for each member automatically; " +
                     "leave it out",
                 "etcdExtraArgs: auto-tls would replace the certificates that kubeadm manages; leave it out",

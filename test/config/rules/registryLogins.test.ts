@@ -39,7 +39,7 @@ describe("registryLogins", () => {
         {
             title: "a URL instead of a host",
             given: { "https://harbor.example.com": { username: "me", password: "secret" } },
-            expected: '"https://harbor.example.com" is not a host; for example harbor.example.com',
+            expected: '"https://harbor.example.com" is not a host; use a name such as harbor.example.com',
         },
     ];
     refused.forEach(({ title, given, expected }) => {

@@ -23,12 +23,12 @@ describe("etcdSnapshots", () => {
         {
             title: "given an interval that does not divide a day",
             given: { every: "5h" },
-            expected: `etcdSnapshots: every "5h" is not known; use ${all}`,
+            expected: `etcdSnapshots: every: "5h" is not known; use ${all}`,
         },
         {
             title: "set to keep 0 snapshots",
             given: { keep: 0 },
-            expected: "etcdSnapshots: keep 0 is not between 1 and 1000",
+            expected: "etcdSnapshots: keep: 0 is not between 1 and 1000",
         },
         {
             title: "given an unknown key",

@@ -69,7 +69,7 @@ describe("settings with which a component would not work", () => {
             },
             "violates the version skew policy",
         ],
-        [coredns("coredns:v1.14.6-1"), "whose tag kubeadm does not know"],
+        [coredns("coredns:v1.14.6-1"), "but kubeadm does not know that tag"],
         [{ ...coredns("coredns:1.14.6"), kubernetesVersion: "1.36.4" }, "use v1.14.2"],
         [{ mirror: "https://mirror.test/my files" }, "is not a base URL"],
     ];

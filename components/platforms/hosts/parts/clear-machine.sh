@@ -169,7 +169,7 @@ remove_iptables_chains() {
       jumps = flushes = chains = ""
     }')
   [[ -z $removals ]] || "$1-restore" --noflush <<<"$removals" ||
-    fail "$1 could not delete Kubernetes' rules" "see the output above" "reboot the machine, which clears the rules"
+    fail "$1 could not delete the rules that Kubernetes added" "see the output above" "reboot the machine, which clears the rules"
 }
 
 remove_etcd() {

@@ -11,7 +11,7 @@ describe("the network of local machines", () => {
             title: "is refused if it overlaps another Docker network",
             networks: [{ name: "shop_default", subnets: ["172.30.0.0/16"] }],
             expected:
-                "problem localSubnet: 172.30.0.0/24 overlaps 172.30.0.0/16 of Docker's network shop_default; " +
+                "problem localSubnet: 172.30.0.0/24 overlaps 172.30.0.0/16, used by the Docker network shop_default; " +
                 "choose another subnet, for example 172.29.0.0/24",
         },
         {

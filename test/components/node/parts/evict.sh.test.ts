@@ -77,7 +77,7 @@ describe("the eviction of a control plane", () => {
             title: "there are fewer members than declared",
             members: [1, 2],
             declared: 3,
-            seen: /seen: {4}control-plane-2 cannot be removed safely: 2 members, but 3 are configured: control-plane-1 control-plane-2\n/,
+            seen: /seen: {4}control-plane-2 cannot be removed safely: etcd has 2 members, but 3 are configured: control-plane-1 control-plane-2\n/,
         },
         {
             title: "another control plane's API server is not Ready",
@@ -97,7 +97,7 @@ describe("the eviction of a control plane", () => {
             title: "it is the only member",
             members: [2],
             declared: 1,
-            seen: /seen: {4}control-plane-2 cannot be removed safely: no etcd member runs on another node\n/,
+            seen: /seen: {4}control-plane-2 cannot be removed safely: no other node has a running etcd member\n/,
         },
     ];
 
@@ -441,7 +441,7 @@ describe("a drain that times out", () => {
     it("reports a pod that does not terminate", () => {
         const { run } = evictWorker({ " drain ": says(unfinished) });
 
-        assert.match(run.stderr, /seen: {4}the drain of worker-1 timed out: pod batch\/job-x does not terminate\n/);
+        assert.match(run.stderr, /seen: {4}the drain of worker-1 timed out: pod batch\/job-x has not terminated\n/);
     });
 
     it("reports any other kubectl error verbatim", () => {

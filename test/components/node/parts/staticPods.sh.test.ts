@@ -284,12 +284,12 @@ describe("a control plane's static pods, in the settle step,", () => {
         {
             title: "another control plane is missing and has no Node",
             members: etcdMembers(11, 12),
-            seen: /seen: {4}etcd would lose its quorum: 2 voting members, but 3 are configured: control-plane-11 control-plane-12\n/,
+            seen: /seen: {4}etcd would lose its quorum: 2 of 3 configured members can vote: control-plane-11 control-plane-12\n/,
         },
         {
             title: "another member is still a learner",
             members: etcdMembers(11, 12) + etcdMembers(13).replace("false", "true"),
-            seen: /seen: {4}etcd would lose its quorum: 2 voting members, but 3 are configured: control-plane-11 control-plane-12\n/,
+            seen: /seen: {4}etcd would lose its quorum: 2 of 3 configured members can vote: control-plane-11 control-plane-12\n/,
         },
         {
             title: "another member has not started",

@@ -140,12 +140,12 @@ describe("the configuration keys of platform aws", () => {
         {
             title: "a bastion with a missing field",
             given: { ...withBastion, awsBastion: { host: "bastion.example.com", user: "admin" } },
-            expected: ["awsBastion: hostKey is missing; a bastion has host, user, hostKey, from"],
+            expected: ["awsBastion: hostKey is missing; the required fields are host, user, hostKey, from"],
         },
         {
             title: "an unknown bastion field",
             given: { awsBastion: { ...existingBastion.awsBastion, port: 2222 } },
-            expected: ['awsBastion: "port" is not known; a bastion has host, user, hostKey, from'],
+            expected: ['awsBastion: "port" is not known; the required fields are host, user, hostKey, from'],
         },
         {
             title: "a bastion with malformed fields",
@@ -154,7 +154,7 @@ describe("the configuration keys of platform aws", () => {
                 awsBastion: { host: "http://bastion", user: "Admin!", hostKey: "ssh-rsa AAAA", from: "sg" },
             },
             expected: [
-                'awsBastion: host: "http://bastion" is neither a name nor an address; for example bastion.example.com',
+                'awsBastion: host: "http://bastion" is neither a hostname nor an IP address; for example bastion.example.com',
                 'awsBastion: user: "Admin!" is not a valid user name; use a name such as admin',
                 'awsBastion: hostKey: "ssh-rsa AAAA" is neither an ed25519 nor an ecdsa host key; copy the key from the bastion\'s ' +
                     "/etc/ssh/ssh_host_ed25519_key.pub, or in FIPS mode from ssh_host_ecdsa_key.pub",

@@ -692,7 +692,7 @@ describe("claim-machine.sh, when a machine is removed,", () => {
             node.stub("iptables-save", "echo '*nat'; echo ':KUBE-SERVICES - [0:0]'; echo COMMIT");
             node.stub("iptables-restore", "exit 4");
 
-            assert.match(resetNode().stderr, /seen: {4}iptables could not delete Kubernetes' rules\n/);
+            assert.match(resetNode().stderr, /seen: {4}iptables could not delete the rules that Kubernetes added\n/);
         });
 
         it("removes the Kubernetes interfaces and nftables tables that exist", () => {

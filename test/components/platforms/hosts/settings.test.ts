@@ -131,7 +131,9 @@ describe("the machines in `hosts`", () => {
         {
             title: "both load-balancer and admin are listed",
             given: { hosts: hostsOf([...names, "admin"]) },
-            expected: ["hosts: kubectl runs on the load-balancer, so admin is not needed; remove the admin entry"],
+            expected: [
+                'hosts: kubectl runs on "load-balancer", so the machine "admin" is not needed; remove its entry',
+            ],
         },
         {
             title: "an admin machine is listed without controlPlaneEndpoint",
@@ -197,7 +199,7 @@ describe("the machines in `hosts`", () => {
             title: "host, user and hostKey are malformed",
             given: changed({ host: "10.0.0.256", user: "The Admin", hostKey: "ssh-rsa AAAA" }),
             expected: [
-                'hosts: worker-1: host: "10.0.0.256" is neither a name nor an address; for example node.example.com',
+                'hosts: worker-1: host: "10.0.0.256" is neither a hostname nor an IP address; for example node.example.com',
                 'hosts: worker-1: user: "The Admin" is not a valid user name; use a name such as admin',
                 'hosts: worker-1: hostKey: "ssh-rsa AAAA" is neither an ed25519 nor an ecdsa host key; ' +
                     "copy the key from the machine's /etc/ssh/ssh_host_ed25519_key.pub, or in FIPS mode from ssh_host_ecdsa_key.pub",

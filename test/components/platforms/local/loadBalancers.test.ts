@@ -17,7 +17,10 @@ describe("load balancers of platform local", () => {
         [{ ...pair, replace: ["load-balancer-2"] }, /^$/],
         [{ replace: ["load-balancer-2"] }, /^replace: /],
         [{ localLoadBalancers: 3 }, /^localLoadBalancers: 3 is not supported; use 1 or 2$/],
-        [{ ...pair, ...overPort }, /^localLoadBalancers: 2 adds no redundancy when localSshPort is set/],
+        [
+            { ...pair, ...overPort },
+            /^localLoadBalancers: a second load balancer adds no redundancy when localSshPort is set/,
+        ],
         [{ localSshPort: 16443 }, /^localSshPort: 16443 is already used as localApiPort/],
         [{ localSshPort: 70000 }, /^localSshPort: 70000 /],
     ] as const) {
@@ -34,7 +37,7 @@ describe("load balancers of platform local", () => {
             { ...pair, workerNodes: 1 },
             /^localLoadBalancers: .*worker-2/,
         ],
-        ["cannot scale back to one", pair, {}, /^localLoadBalancers: cannot change from 2 to 1/],
+        ["cannot scale back to one", pair, {}, /^localLoadBalancers: cannot go from 2 load balancers to 1/],
         ["cannot change localSshPort", {}, overPort, /^localSshPort: cannot change from none to 16022/],
     ] as const) {
         it(title, () => {
