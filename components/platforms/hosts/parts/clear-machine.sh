@@ -150,7 +150,7 @@ remove_interfaces() {
 remove_nft_tables() {
   local table
   command -v nft >/dev/null || return 0
-  for table in "ip kube-proxy" "ip6 kube-proxy" "ip flannel-ipv4" "ip6 flannel-ipv6"; do
+  for table in "ip kube-proxy" "ip6 kube-proxy" "ip flannel-ipv4" "ip6 flannel-ipv6" "inet kube-network-policies"; do
     ! nft "list table $table" >/dev/null 2>&1 || nft "delete table $table"
   done
 }

@@ -699,7 +699,7 @@ describe("claim-machine.sh, when a machine is removed,", () => {
             ["cni0", "flannel.1", "eth0"].forEach((name) => {
                 node.write(`/sys/class/net/${name}`);
             });
-            node.stub("nft", { "ip kube-proxy": "", "ip flannel-ipv4": "", "": "exit 1" });
+            node.stub("nft", { "ip kube-proxy": "", "ip flannel-ipv4": "", "network-policies": "", "": "exit 1" });
 
             assert.equal(resetNode().status, 0);
 
@@ -707,6 +707,7 @@ describe("claim-machine.sh, when a machine is removed,", () => {
             assert.deepEqual(node.calls("nft delete"), [
                 "nft delete table ip kube-proxy",
                 "nft delete table ip flannel-ipv4",
+                "nft delete table inet kube-network-policies",
             ]);
         });
     });
