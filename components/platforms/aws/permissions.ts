@@ -13,8 +13,8 @@ export interface Permissions {
     /** The Pulumi resource type, as shown in previews. */
     readonly type: string;
     /**
-     * A sample ARN for the policy simulator, without the leading `arn:<partition>:`. REGION, ACCOUNT and CLUSTER are
-     * placeholders.
+     * A sample ARN for the policy simulator, without the leading `arn:<partition>:`. REGION, ACCOUNT, CLUSTER and POOL
+     * are placeholders.
      */
     readonly example: string;
     readonly actions: readonly string[];
@@ -148,7 +148,7 @@ const roles = [
 const rolePolicies = need("iam", "rolePolicy", role, "PutRolePolicy DeleteRolePolicy");
 
 const group =
-    "autoscaling:REGION:ACCOUNT:autoScalingGroup:01234567-89ab-cdef-0123-456789abcdef:autoScalingGroupName/worker-0123456";
+    "autoscaling:REGION:ACCOUNT:autoScalingGroup:01234567-89ab-cdef-0123-456789abcdef:autoScalingGroupName/CLUSTER-POOL";
 const poolAttachments = need(
     "autoscaling",
     "attachment",
@@ -205,7 +205,8 @@ export async function simulatePermissions(config: ClusterConfig): Promise<Permis
         // Look up the IAM role behind an assumed-role session, because the policies to simulate belong to the role.
         const { issuerArn: caller } = await iam.getSessionContext({ arn });
         const [, partition = "aws"] = arn.split(":");
-        const place = { REGION: region, ACCOUNT: accountId, CLUSTER: config.clusterName };
+        const [pool] = autoscalingPools(config);
+        const place = { REGION: region, ACCOUNT: accountId, CLUSTER: config.clusterName, POOL: pool?.name ?? "" };
         const denied = async (actions: readonly string[], resourceArns?: string[]) => {
             const isGlobal = actions.every((action) => /^(iam|route53):/.test(action));
             const { results } = await iam.getPrincipalPolicySimulation({
@@ -228,7 +229,7 @@ export async function simulatePermissions(config: ClusterConfig): Promise<Permis
         }
         const answers = await Promise.all(
             permissionsOf(config).map(async (permissions) => {
-                const resource = permissions.example.replace(/REGION|ACCOUNT|CLUSTER/g, (word) =>
+                const resource = permissions.example.replace(/REGION|ACCOUNT|CLUSTER|POOL/g, (word) =>
                     fillPlaceholder(place, word),
                 );
                 const results = await denied(permissions.actions, [`arn:${partition}:${resource}`]);

@@ -174,6 +174,23 @@ describe("the IAM permission check", () => {
         ]);
     });
 
+    it("uses the real name of an Auto Scaling group, so that a policy may be limited to it", async () => {
+        const arns: string[] = [];
+        await mockPulumi({
+            results: awsResults({
+                [simulate]: ({ resourceArns }) => {
+                    arns.push(String(resourceArns));
+                    return { results: [] };
+                },
+            }),
+        });
+        const workerPools = { batch: { autoscaling: { min: 0, max: 3 } } };
+
+        await simulatePermissions(aws({ clusterName: "prod", workerPools }));
+
+        assert.deepEqual(arns.join("\n").match(/(?<=autoScalingGroupName\/).*/g), ["prod-batch"]);
+    });
+
     it("simulates global services in us-east-1, where their requests are sent", async () => {
         const regions: Record<string, unknown> = {};
         await mockPulumi({
