@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Reserves an unused machine for this cluster, by writing the cluster's name and id to the file $machine_of. When Pulumi
-# deletes the resource, removes what pulumi-kubeadm installed on the machine.
+# Reserves an unused machine for this cluster, by writing the cluster's name and id to the file $machine_of.
+# When Pulumi deletes the resource, removes what pulumi-kubeadm installed on the machine.
 : "${CLUSTER:?}" "${IDENTITY:?}" "${NAME_CHECK:?}" "${kubelet_settings:?}" "${records:?}" "${haproxy_ca:?}" "${machine_of:?}"
 
 main() {
