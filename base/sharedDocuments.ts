@@ -6,7 +6,7 @@ export const documentType = "kubeadm:index:Document";
 
 /**
  * The YAML documents that configure all control planes and, with `appliesToWorkers`, all workers too. Each document is
- * stored in its own Pulumi component, named after `name`, as the input `key`.
+ * an input of its own Pulumi component. `name` names the component, and `key` names the input.
  */
 export const sharedDocuments = [
     { key: "clusterConfiguration", name: "cluster-configuration", appliesToWorkers: false },

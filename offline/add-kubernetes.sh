@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Usage: add-kubernetes.sh VERSION
-# Adds a Kubernetes version: its Go modules and, for a new minor, its entry in base/kubernetes.ts and its validation
-# tables. Run it again to resume after a failure.
+# Adds a Kubernetes version to offline/modules. For a new minor version, also updates base/kubernetes.ts and the lists
+# of valid flags in config/tables. Run it again to resume after a failure.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"

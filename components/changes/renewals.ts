@@ -20,8 +20,8 @@ export function renewals(
 }
 
 /**
- * Returns the issue date for the workers' kubelet serving certificates. This is `today` if they do not exist yet or
- * expire within `days`. Otherwise they keep their previous issue date (`before`).
+ * Decides whether to renew the workers' kubelet serving certificates. Returns `today` if they are missing or expire
+ * within `days`; the new date triggers the renewal. Otherwise returns their current issue date, `before`.
  */
 export function issueDate(
     before: string | undefined,

@@ -74,8 +74,8 @@ function effectsByRole(
 export const auxiliaryReplaced = "the machine is replaced";
 
 /**
- * Lists the reasons why a machine is being replaced, as [config key, preview text] pairs. `name` identifies a load
- * balancer, the bastion, or the machine that runs kubectl.
+ * Lists the reasons why a machine outside the cluster, such as a load balancer or bastion, is being replaced.
+ * Returns [config key, preview text] pairs.
  */
 export function auxiliaryReplacements(
     before: ClusterFacts,

@@ -45,7 +45,7 @@ export interface Approval {
     readonly confirmed: readonly string[];
 }
 
-/** The fixed result used for a new cluster, whose first `pulumi up` skips the safety checks. */
+/** A new cluster needs no safety checks, so its first `pulumi up` uses this value instead of calling `approve`. */
 export const firstApproval: Approval = { serial: 1, keys: {}, confirmed: [] };
 
 /**

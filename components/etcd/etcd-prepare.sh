@@ -54,7 +54,7 @@ check_machine() {
     [[ -e $member_record || -d /var/lib/etcd/member || -z $(ss --no-header --listening --tcp "sport = :$port") ]] ||
       problem "port-$port" "the port is in use; stop the process that listens on it"
   done
-  report_problems "a member of etcd"
+  report_problems "an etcd member"
 }
 
 main "$@" </dev/null

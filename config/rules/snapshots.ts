@@ -10,7 +10,7 @@ export function snapshotRules({ etcdSnapshots: { every, keep } }: ClusterConfig)
     return [
         ...(every === "never" || minutesOf(every) !== undefined
             ? []
-            : [`etcdSnapshots: every: "${every}" is not known; use ${intervals.join(", ")} or never`]),
+            : [`etcdSnapshots: every: "${every}" is not a supported interval; use ${intervals.join(", ")} or never`]),
         ...(keep >= 1 && keep <= maxKept ? [] : [`etcdSnapshots: keep: ${keep} is not between 1 and ${maxKept}`]),
     ];
 }

@@ -33,7 +33,7 @@ install_containerd() {
 }
 
 # Whether the configured versions of containerd, runc and the CNI plugins are installed. Compares their download paths
-# with those saved in $containerd_record. Also accepts their checksums, which older releases of pulumi-kubeadm saved.
+# with those saved in $containerd_record. Older releases of pulumi-kubeadm saved checksums instead of paths.
 has_containerd() {
   local noted sums
   [[ -x /usr/local/bin/containerd ]] && noted=$(cat "$containerd_record" 2>/dev/null) || return 1

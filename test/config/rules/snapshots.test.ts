@@ -23,7 +23,7 @@ describe("etcdSnapshots", () => {
         {
             title: "given an interval that does not divide a day",
             given: { every: "5h" },
-            expected: `etcdSnapshots: every: "5h" is not known; use ${all}`,
+            expected: `etcdSnapshots: every: "5h" is not a supported interval; use ${all}`,
         },
         {
             title: "set to keep 0 snapshots",
