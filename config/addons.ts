@@ -45,8 +45,8 @@ export function traefikOf(config: AddonConfig): TraefikSettings | undefined {
 }
 
 /**
- * The user's manifests and charts in installation order. Manifests come first, except that an entry always follows the
- * entries named in its `after` field. Entries blocked by a dependency cycle are omitted.
+ * The user's manifests and charts in installation order. By default, manifests come before charts. An entry with
+ * `after: [x]` is delayed until x is installed. Entries blocked by a dependency cycle are omitted.
  */
 export function orderedEntries({ manifests = [], charts = [] }: AddonConfig): AddonEntry[] {
     const order = (waiting: readonly AddonEntry[]): AddonEntry[] => {

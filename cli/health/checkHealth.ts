@@ -67,8 +67,8 @@ function checkManaged(described: Described, seen: Observation, limits: Limits): 
 }
 
 /**
- * `obstacle` is a problem that makes it unsafe to reapply the configuration. If a fix for `finding` would reapply it,
- * drops all of the finding's automatic fixes and tells the user to resolve `obstacle` first.
+ * Prevents a repair from reapplying the configuration while another problem (`obstacle`) makes that unsafe.
+ * A finding with such a repair loses all its automatic fixes, and tells the user to resolve the other problem first.
  */
 function withoutUnsafeFixes(finding: Finding, obstacle: Finding): Finding {
     const { fixes = [], ...rest } = finding;

@@ -210,8 +210,8 @@ dns_answers() {
   return 1
 }
 
-# If shutdownGracePeriod is set, prints whether the kubelet holds logind's inhibitor lock, which delays a shutdown. This
-# needs a check because a kubelet that fails to get the lock keeps running.
+# Prints whether graceful node shutdown works, if shutdownGracePeriod is set. The kubelet needs logind's inhibitor lock
+# to delay a shutdown, but keeps running even if it fails to get the lock.
 report_shutdown() {
   local locks
   grep --quiet --no-messages '^shutdownGracePeriod: .*[1-9]' "$kubelet_config" || return 0

@@ -22,7 +22,7 @@ function loginIn(command: string): Login {
     };
 }
 
-/** Returns `given` if it is a valid role. Otherwise derives the role from the name: "etcd-1" has the role "etcd". */
+/** A machine's role. If the stack's outputs give no valid role, the name decides: "etcd-1" has the role "etcd". */
 function roleOf(name: string, given: string | undefined): Role {
     if (name === "admin") {
         return "bastion";

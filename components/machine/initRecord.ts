@@ -18,9 +18,10 @@ export interface InitRecordArgs extends Pick<RemoteScriptArgs, "script" | "value
 }
 
 /**
- * Declares the resource that runs the init script of the cluster or of etcd, exactly once. Later runs of `pulumi up`
- * declare it with an empty `dependsOn`. Keeping the original dependencies could cause a cycle when a machine is
- * replaced, because the new machine may wait for machines that depend on this resource.
+ * Declares the resource that initializes the cluster or etcd, exactly once.
+ *
+ * After initialization, `dependsOn` is empty. Otherwise, replacing a machine could cause a dependency cycle:
+ * this resource -> the new machine -> an existing machine -> this resource.
  */
 export function initRecord(
     name: string,

@@ -1,6 +1,6 @@
 /*
  * Copies node settings into the inputs of Pulumi components, so that previews, reviewers and policies can read them.
- * They cannot be read from the Command resources that apply them, whose inputs are secret.
+ * The Command resources hold the same settings, but only as secret inputs.
  *
  * Each long YAML document, such as the ClusterConfiguration, gets its own component. That keeps previews short, because
  * Pulumi prints all inputs of a component when one of them changes.
@@ -18,9 +18,9 @@ import { needsServingCertificate, servingPatch } from "./serving";
 import { patchesOf } from "./steps";
 
 /**
- * Declares a Pulumi component for each YAML document that nodes share, such as the KubeletConfiguration, so that Pulumi
- * policies can check it. Pass the result as the nodes' `dependsOn`. It resolves once the components are registered, so
- * a policy violation stops the update before the YAML reaches a node.
+ * Lets Pulumi policies check the YAML documents that nodes share, such as the KubeletConfiguration. Each document
+ * becomes a component. Pass the returned Output as the nodes' `dependsOn`: the nodes then wait until the components are
+ * registered, so a policy violation stops the update before the YAML reaches a node.
  */
 export function declareDocuments(
     prefix: string,

@@ -75,8 +75,8 @@ write_file() {
   put_file "$@"
 }
 
-# put_file PATH MODE TEXT: replaces the file atomically; on an error, keeps the old file and exits. `install` only
-# creates an empty file and printf fills it, because some versions of `install` cannot read from a pipe.
+# put_file PATH MODE TEXT: replaces the file atomically. On an error, keeps the old file and exits.
+# TEXT is not piped into `install`, because some versions of that command cannot read from a pipe.
 put_file() {
   if install -D --mode "$2" /dev/null "$1.new" && printf '%s\n' "$3" >"$1.new" && mv "$1.new" "$1"; then
     return

@@ -59,8 +59,8 @@ export class AwsPools extends pulumi.ComponentResource {
     }
 
     /**
-     * Creates the Auto Scaling groups. They depend on `members`, the resources of the other nodes. An upgrade therefore
-     * finishes on those nodes before any pool instance starts with the new Kubernetes version.
+     * Creates the Auto Scaling groups. The groups wait for the nodes that are not autoscaled (`members`), so those
+     * nodes are upgraded before any pool instance starts with a new Kubernetes version.
      */
     readonly join: NonNullable<Platform["makeSelfJoining"]> = (userDataOf, members) => {
         const { pools, tags, controlPlanes, ingress } = this.args;
