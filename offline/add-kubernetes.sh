@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
+# Adds a Kubernetes version to offline/modules.
 # Usage: add-kubernetes.sh VERSION
-# Adds a Kubernetes version to offline/modules. For a new minor version, also updates base/kubernetes.ts and the lists
-# of valid flags in config/tables. Run it again to resume after a failure.
+# For a new minor version, also updates base/kubernetes.ts and the lists of valid flags in config/tables.
+# Run the script again to resume after a failure.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"

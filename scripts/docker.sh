@@ -70,7 +70,7 @@ stop_docker_daemon() {
   fi
 }
 
-# Waits up to 30 s until the daemon started by start_docker_daemon exits, since it would block a new daemon.
+# Waits up to 30 s for the daemon from start_docker_daemon to exit. A new daemon cannot start while the old one runs.
 wait_for_daemon_exit() {
   local _
   for _ in {1..300}; do

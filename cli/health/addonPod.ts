@@ -31,8 +31,8 @@ export interface PodList {
 }
 
 /**
- * The API path that lists the addons' pods by their labels. It excludes Failed and Succeeded pods, which remain after a
- * node shutdown although they have been replaced.
+ * The API path that lists the addons' pods by their labels. Failed and Succeeded pods are excluded: a node shutdown
+ * leaves such pods behind, even after new pods have taken over.
  */
 export const addonPodsPath = `/api/v1/pods?${new URLSearchParams({
     labelSelector: "k8s-app in (kube-proxy,kube-dns,flannel,cilium,network-policies,pulumi-kubeadm-metrics-server)",

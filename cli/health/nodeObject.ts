@@ -14,7 +14,7 @@ export interface NodeObject {
     readonly kubeletVersion: string;
     /** False if the node is cordoned. */
     readonly isSchedulable: boolean;
-    /** Why pulumi-kubeadm drained the node, such as "reboot"; absent once pulumi-kubeadm has uncordoned the node. */
+    /** Why pulumi-kubeadm drained the node, such as "reboot". Cleared when pulumi-kubeadm uncordons the node. */
     readonly drainedFor?: string;
     /** Keys of the node's NoSchedule and NoExecute taints. */
     readonly taints: readonly string[];

@@ -39,8 +39,8 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     const { clusterName, controlPlaneEndpoint, controlPlaneNodes, restore } = facts;
     const { byName, output, text } = reader(resources, clusterName);
     const { sources, fingerprints, record } = savedKeys(resources, clusterName);
-    // Returns the name that a key or certificate resource has in the state. The name includes a version, which key
-    // rotation changes. Tries the version of the last completed `pulumi up`, then that of an interrupted one.
+    // Finds the name of a key or certificate resource in the state. Key rotation changes these names. Tries the name
+    // from the last completed `pulumi up` first, then the name from an interrupted rotation.
     const existing = (name: string, versionOf: typeof signingVersion): string =>
         [facts.rotation, record?.to]
             .map((rotation) => versioned(name, versionOf(rotation ?? neverRotated)))

@@ -16,8 +16,9 @@ export function endpointForNodes(config: ClusterConfig): string {
 }
 
 /**
- * Creates the machines of the configured platform. They all depend on the marker resource `data`. Restoring an etcd
- * snapshot replaces that marker, so that the machines are rebuilt.
+ * Creates the machines of the configured platform.
+ *
+ * @param data A resource whose replacement rebuilds the machines. Restoring an etcd snapshot replaces this resource.
  */
 export async function createPlatform(
     config: ClusterConfig,

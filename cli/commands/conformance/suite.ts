@@ -28,7 +28,7 @@ export class Suite {
         return this.ginkgo("list.log", [conformance, "--dry-run"]);
     }
 
-    /** Runs these specs, `parallel` at a time. If any of them is serial, they all run one at a time. */
+    /** Runs the specs. `parallel` limits how many run at once. If any spec is serial, the limit is 1. */
     run(specs: readonly Result[], parallel: number): Promise<Result[]> {
         const procs = specs.some(({ isSerial }) => isSerial) ? 1 : Math.min(parallel, specs.length);
         return this.ginkgo("e2e.log", [`--procs=${procs}`, ...specs.map((spec) => `--focus=${focusOf(spec)}`)]);

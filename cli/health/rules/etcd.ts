@@ -69,7 +69,7 @@ function memberFindings(subject: string, { machines, etcdVersion }: Described, s
     return findings;
 }
 
-/** Reports each etcd alarm once. Alarms are cluster-wide, so this includes those of members that are down. */
+/** Reports each etcd alarm once. Every member lists all alarms, even an alarm raised by a member that is now down. */
 function alarmFindings(answering: readonly [string, EtcdMember][]): Finding[] {
     const alarms = answering.flatMap(([, member]) => member.alarms);
     const raised = new Map(alarms.map((alarm) => [`${alarm.memberId} ${alarm.name}`, alarm]));

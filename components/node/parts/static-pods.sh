@@ -67,7 +67,7 @@ restart_static_pods() {
 
 # Upgrades the kubelet binary. This is done while the static pods are stopped, because a kubelet of a new minor version
 # would abruptly restart them. If the new binary does not run with the old kubelet configuration, the old binary is
-# restored. reconcile_kubelet then upgrades both together, later in the run.
+# restored. In that case, reconcile_kubelet later upgrades the binary and the configuration together.
 upgrade_kubelet() {
   ! has_program kubelet || return 0
   back_up_kubelet
@@ -78,8 +78,8 @@ upgrade_kubelet() {
   wait_for 20 "the new kubelet to be healthy" kubelet_stays_healthy || restart_previous_kubelet
 }
 
-# Restores the old manifest of each component whose restart has not succeeded. If that includes the API server, also
-# restores the old kubelet, because a kubelet must not be newer than the API server.
+# Restores the old manifest of each component whose restart has not succeeded. Rolling back the API server also rolls
+# back the kubelet, because a kubelet must not be newer than the API server.
 restore_previous_manifests() {
   local component
   if [[ -e $replaced/kube-apiserver.yaml && -e $kubelet_before/program ]]; then
@@ -110,9 +110,8 @@ restore_missing_manifests() {
   done
 }
 
-# verify_interrupted_restarts COMPONENT...: an earlier run may have been killed after it restarted a static pod, but
-# before it checked the pod's health. Waits until such pods are healthy. Skips each COMPONENT, which is about to
-# restart.
+# verify_interrupted_restarts COMPONENT...: checks the health of static pods that an interrupted run restarted but never
+# checked. The arguments name the components to skip, because this run will restart them anyway.
 verify_interrupted_restarts() {
   local file component
   for file in "$replaced"/*.yaml; do

@@ -53,7 +53,7 @@ export interface AwsBastionSettings {
     readonly user: string;
     /** Public SSH host key: "ssh-ed25519 AAAA...". */
     readonly hostKey: string;
-    /** The bastion's security group id, or the CIDR from which its connections reach the machines. */
+    /** The source from which the machines accept the bastion's connections: a security group id or a CIDR. */
     readonly from: string;
 }
 

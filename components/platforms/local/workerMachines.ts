@@ -63,8 +63,8 @@ export class WorkerMachines extends pulumi.ComponentResource {
 
 /**
  * The shell command that deletes a container. Docker cannot kill frozen processes, so on failure the command thaws the
- * container's cgroups and retries. It is a shortened copy of `remove_container` in local-machine.sh, because the Pulumi
- * state stores it for every worker.
+ * container's cgroups and retries. The logic follows `remove_container` in local-machine.sh. Keep the command short:
+ * the Pulumi state stores one copy per worker.
  */
 export function removeContainer(name: string): string {
     const thaw = 'echo THAWED | tee $(find /f -path "*$0*/freezer.state")';
