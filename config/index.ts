@@ -162,8 +162,8 @@ export function parseConfig(
 }
 
 /**
- * Runs a validation rule and returns its errors. Returns none if the rule used a key that failed to parse (listed in
- * `unread`), because the rule then saw that key's default instead of the user's value.
+ * Runs a validation rule and returns its errors. `unread` lists the keys that failed to parse and fell back to their
+ * defaults. If the rule reads such a key, the rule's errors could be misleading and are dropped.
  */
 function runRule(rule: Rule, config: ClusterConfig, platform: PlatformTraits, unread: readonly string[]): string[] {
     const accessed = new Set<string | symbol>();

@@ -13,9 +13,9 @@ interface Note {
 }
 
 /**
- * Posts the output of `review --markdown` as a comment on the current GitLab job's merge request. The review starts
- * with a hidden HTML marker; any text before it, such as npm's output, is dropped. If a comment with the same marker
- * exists, it is updated instead.
+ * Posts the output of `review --markdown` as a comment on the current GitLab job's merge request. A hidden HTML marker
+ * starts the review. Text before the marker, such as npm's output, is dropped. The review overwrites an earlier comment
+ * that has the same marker.
  */
 export async function postToGitLab(markdown: string): Promise<void> {
     const mergeRequest = {

@@ -5,8 +5,8 @@ import { isOnPath, useInstalledPulumi } from "./pulumiHome";
 import type { Stack } from "./stack";
 
 /**
- * Sets up PATH and the state backend so that Pulumi can read an existing stack. Installs nothing. If the stack belongs
- * to a user's program that imports KubeadmCluster, this only checks that `pulumi` is on PATH.
+ * Sets up PATH and the state backend so that Pulumi can read an existing stack. Installs nothing. A user's own Pulumi
+ * program gets no setup: `pulumi` must already be on PATH.
  */
 export function connect(stack: Stack): void {
     if (!stack.isProgram) {

@@ -86,8 +86,9 @@ async function ensureBuiltInStack(stack: Stack): Promise<void> {
 }
 
 /**
- * Runs `stack init`, reusing the previous encryption salt so that encrypted config values stay readable. If the stack
- * was destroyed and the passphrase has changed since, a new salt is used.
+ * Runs `stack init` with the previous encryption salt, so that encrypted config values stay readable. If `salt` is
+ * empty, tries the salt that was archived when the stack was destroyed. Pulumi generates a new salt if the archived
+ * salt is missing or does not match the passphrase.
  */
 async function initStack(stack: Stack, salt: string): Promise<void> {
     const initWith = (text: string): Promise<string | undefined> => {

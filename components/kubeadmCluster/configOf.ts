@@ -65,11 +65,11 @@ const placeholderLogin = { accessKeyId: "known by the update", secretAccessKey: 
 const placeholderKey = "-----BEGIN PRIVATE KEY-----\nknown by the update\n-----END PRIVATE KEY-----\n";
 
 /**
- * Replaces host fields that are unknown during a preview with placeholders, so that validation can run. An existing
- * host keeps its previous address.
- *
- * An unknown `identity` is taken to mean that the machine will be created or replaced, and becomes `pendingIdentity`.
- * If the user set no `identity`, an unknown address or SSH host key has the same effect.
+ * Lets validation run in a preview by replacing unknown host fields with placeholders. For an existing host, the
+ * placeholder address is its previous address.
+ * The placeholder `pendingIdentity` marks a machine as about to be created or replaced. A host gets this mark if:
+ * - its `identity` is unknown, or
+ * - it has no `identity`, and its address or SSH host key is unknown.
  */
 function withPlaceholders(hosts: unknown, before: ClusterFacts | undefined): Args {
     return Object.fromEntries(

@@ -121,7 +121,7 @@ export class KubeadmCluster extends pulumi.ComponentResource {
                 pulumi.all([pulumi.output(value), ready]).apply(([text]) => text),
             );
         const kubeconfig = whenReady(cluster.kubeconfig);
-        // Use one output per kubeconfig, so that a new one does not make the others unknown in a preview.
+        // Use one output per kubeconfig, so that adding a kubeconfig does not make the others unknown in a preview.
         const named = Object.keys(config.kubeconfigs ?? {}).map((name): [string, pulumi.Output<string>] => [
             name,
             whenReady(cluster.kubeconfigs?.[name] ?? ""),
@@ -172,8 +172,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 }
 
 /**
- * Builds the output `apiServer`: the API server's version and the names of its extra flags. This lets the policy pack
- * check them before the machines exist. Returns no output while any argument in `sources` is unknown.
+ * Exposes the API server's version and extra flag names, for the policy pack to check before the machines exist.
+ * Returns `{}` if those values are still unknown in a preview.
  */
 function apiServerOutput(config: ClusterConfig, args: Readonly<Record<string, unknown>>): pulumi.Inputs {
     const sources = ["kubernetesVersion", "apiServerExtraArgs", "hardened", "encryptionKeyVersion"];

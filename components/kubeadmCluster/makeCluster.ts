@@ -35,8 +35,8 @@ export interface ClusterRequest {
         data: pulumi.Resource,
     ) => Platform | Promise<Platform>;
     /**
-     * `parent` is the enclosing `KubeadmCluster` component, and `prefix` is prepended to resource names. Undefined if
-     * the cluster is configured in Pulumi.<stack>.yaml instead of through a component.
+     * Set only if a `KubeadmCluster` component creates the cluster. `parent` is that component. `prefix` is prepended
+     * to resource names.
      */
     readonly within?: { readonly parent: pulumi.Resource; readonly prefix: string };
 }
@@ -59,7 +59,10 @@ export interface MadeCluster {
     readonly facts: pulumi.Output<unknown>;
     readonly appsOutput: ReturnType<typeof appsOutput>;
     readonly nodes: Cluster["nodes"];
-    /** The logins and keys for the pulumi-kubeadm CLI. Undefined until a full `pulumi up` has completed. Secret. */
+    /**
+     * The credentials that the pulumi-kubeadm CLI needs, such as SSH keys and the kubeconfig. Undefined until a full
+     * `pulumi up` has completed. Secret.
+     */
     readonly access: pulumi.Output<ClusterAccess | undefined>;
 }
 

@@ -10,8 +10,8 @@ export function warningsIn(output: unknown): string[] {
 
 /**
  * A Pulumi transformation that logs script warnings, so that they stay visible after the script has finished.
- * `earlierOutputs` are the script outputs already in the Pulumi state. Their warnings are skipped, or every update
- * would repeat them, even for scripts that it did not run.
+ * `earlierOutputs` are the script outputs already in the Pulumi state. Warnings in those outputs are not logged again,
+ * because a script that does not rerun still returns its old output.
  */
 export function logStepWarnings(earlierOutputs: readonly unknown[]): pulumi.ResourceTransformation {
     const shown = new Set(earlierOutputs.flatMap(warningsIn));

@@ -73,7 +73,7 @@ export interface NodeContext extends Downloads {
     readonly isAdopted?: boolean;
     /** Identifies the snapshot that the cluster was last restored from; empty if it was never restored. */
     readonly origin: string;
-    /** The machine on which scripts run kubectl. They authenticate with `adminKubeconfig`, a Pulumi secret. */
+    /** The machine on which scripts run kubectl, using the secret `adminKubeconfig`. */
     readonly admin: Machine;
     readonly adminKubeconfig: pulumi.Output<string>;
 }

@@ -23,8 +23,8 @@ export function configOf(values: Fields): ClusterConfig {
 }
 
 /**
- * Returns the stack file's values, updated to match the running cluster. `live` holds the config keys converted from
- * the cluster's kubeadm, kubelet and kube-proxy ConfigMaps.
+ * Returns the stack file's values, updated to match the running cluster. `live` holds the cluster's current kubeadm,
+ * kubelet and kube-proxy settings, in the stack file's format.
  */
 export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
     const pinned = ["clusterName", "kubernetesVersion", "keyAlgorithm"].map((key) => [key, textAt(live, key)] as const);
@@ -51,8 +51,8 @@ export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
 }
 
 /**
- * Deep-merges `added` into `values`. Maps in `values` may be written as JSON strings, and `*ExtraArgs` settings as
- * lists; both are converted to maps before merging.
+ * Deep-merges `added` into `values`. A map in `values` may be written as a JSON string. An `*ExtraArgs` map may also be
+ * written as a list.
  */
 function merge(values: Fields, added: Fields): Fields {
     const merged = Object.entries(added).map(([key, value]): [string, Json] => {

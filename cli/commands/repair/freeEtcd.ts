@@ -33,8 +33,8 @@ export async function freeEtcd(etcd: Etcd): Promise<void> {
 }
 
 /**
- * Waits until all etcd members are healthy, ignoring the NOSPACE alarm. This protects the quorum, because a member
- * cannot serve requests while it is being defragmented.
+ * Waits until all etcd members are healthy, so that the quorum survives when one member pauses for defragmentation. A
+ * NOSPACE alarm does not count as unhealthy.
  */
 async function healthyMembers(etcd: Etcd): Promise<Members> {
     for (let check = 1; ; check += 1) {

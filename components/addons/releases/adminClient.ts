@@ -66,8 +66,7 @@ export function adminClient(
             KUBECONFIG_TEXT,
         });
     const downloading = (files: readonly PinnedFile[]): Values => ({
-        // Scripts take a lock named after NODE. Use the machine's name here, so that only one script at a time
-        // downloads files on that machine.
+        // Prevent concurrent downloads on this machine: scripts with the same value of $NODE share a lock.
         NODE: admin.name,
         PINS: files.map(({ sha256 }) => sha256),
         ...downloadValues({ ...access, downloads: [...helmDownloads, ...fileDownloads(files)] }),

@@ -119,8 +119,8 @@ reconcile_addons() {
 }
 
 # Updates CoreDNS, then restores the kube-dns Service's trafficDistribution, which kubeadm removes.
-# Call this before restarting kube-proxy. While it restarts, kube-proxy does not update its rules, so DNS queries could
-# still go to terminating CoreDNS pods.
+# Call this before restarting kube-proxy. A restarting kube-proxy does not update its rules, so DNS queries could still
+# go to terminating CoreDNS pods.
 reconcile_coredns() {
   local preference
   preference=$(in_kube_system get service kube-dns --ignore-not-found --output jsonpath='{.spec.trafficDistribution}')
