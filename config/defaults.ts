@@ -11,7 +11,7 @@ import { autoscalingPools, poolsOf } from "./pools";
 import { filePatches } from "./staticPodFiles";
 import { ipv6Forwarding } from "./values/sysctls";
 
-/** The default of each config key that has a constant default. `withDefaults` computes the others. */
+/** The constant defaults, by config key. `withDefaults` adds the computed defaults. */
 export const defaults = Object.fromEntries(
     namesWith(keys, "default").map((name) => [name, keys[name].default]),
     // The cast is safe: there is one entry for each key with a default.

@@ -105,13 +105,13 @@ export const clusterKeys = {
         example: "{gpu: {count: 2, labels: {example.com/gpu: a100}}}",
     },
     /**
-     * Workers to remove from the cluster, by name. Do not also lower `workerNodes` or the pool's `count`: those numbers
-     * still include the removed workers. The remaining workers keep their names.
+     * Workers to remove from the cluster, by name. Leave `workerNodes` or the pool's `count` unchanged. For example,
+     * `workerNodes: 3` with `withoutNodes: [worker-2]` gives worker-1 and worker-3.
      */
     withoutNodes: { type: "list of nodes", read: textList, default: [], example: "[worker-2]" },
     /**
      * Names of machines to replace: nodes, etcd members, load balancers, or the machine that runs kubectl (`admin` or
-     * `bastion`). A machine is replaced once, when you add its name. This works only after the cluster's first
+     * `bastion`). A machine is replaced once, when you add its name. The list is ignored until the cluster's first
      * `pulumi up` has completed.
      */
     replace: { type: "list of nodes", read: textList, default: [], example: "[control-plane-1]" },
@@ -121,8 +121,8 @@ export const clusterKeys = {
      */
     deletionProtection: { type: "boolean", read: trueOrFalse, default: false, example: "true" },
     /**
-     * Confirms changes that would otherwise be refused because they lose data. Each entry allows one deletion and names
-     * what is lost, such as a pool, a node or a private key. See [protection](tasks/protection.md).
+     * Confirms changes that would otherwise be refused because they lose data. List the name of what you agree to lose,
+     * such as a pool, a node or a private key. Each entry allows one deletion. See [protection](tasks/protection.md).
      */
     confirmDeletion: { type: "list of text", read: textList, default: [], example: "[worker-2]" },
     /** How many nodes of the pool `worker` may be unavailable at a time; percentages are rounded up. */
@@ -393,8 +393,8 @@ export const clusterKeys = {
         setting: {},
     },
     /**
-     * Additional kubeconfigs that you can revoke, by name. Each has a `role`, and optionally `namespaces` and a
-     * lifetime in `days`. See [access](tasks/access.md).
+     * Additional, revocable kubeconfigs, as a map of name to settings. Each has a `role`, and optionally `namespaces`
+     * and a lifetime in `days`. See [access](tasks/access.md).
      */
     kubeconfigs: {
         type: "map of maps",
@@ -506,8 +506,8 @@ export const clusterKeys = {
     renewCertificatesBefore: { type: "number", read: wholeNumber, default: 90 },
     /**
      * Scheduled snapshots on each etcd member: `every` is the interval (5m to 24h, or `never`), and `keep` is how many
-     * are kept (1 to 1000, including unscheduled snapshots). See [snapshots](tasks/backup-and-restore.md). Set `to`,
-     * `endpoint`, `region` and `ca` to upload them [to S3](tasks/s3.md).
+     * are kept (1 to 1000, including unscheduled snapshots). See [snapshots](tasks/backup-and-restore.md). The fields
+     * `to`, `endpoint`, `region` and `ca` configure [S3 uploads](tasks/s3.md).
      */
     etcdSnapshots: { type: "map", read: etcdSnapshots, default: etcdSnapshots({}) },
     /** The `accessKeyId` and `secretAccessKey` that machines use to upload etcd snapshots to S3. */

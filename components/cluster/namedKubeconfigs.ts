@@ -41,9 +41,9 @@ export function namedKubeconfigs(
         name,
         user: pulumi.interpolate`kubeconfig:${name}:${idOf(name, "granted").hex}`,
     }));
-    // A kubeconfig that is removed and later re-added must get a new user name, or its revoked certificate would work
-    // again. The user name contains a RandomId, so regenerate that ID on removal. Deleting the ID would not be enough,
-    // because Pulumi skips deletions if the update fails.
+    // Give each removed kubeconfig a new RandomId. Otherwise re-adding the kubeconfig could reuse the old user name,
+    // and the revoked certificate would work again. Deleting the RandomId is not enough: a failed update skips
+    // deletions.
     const revoked = [...existingResources]
         .flatMap((resource) => (resource.startsWith(idPrefix) ? resource.slice(idPrefix.length) : []))
         .filter((name) => !entries.some((entry) => entry.name === name))
@@ -101,8 +101,8 @@ function issueKubeconfig(
 
 /** Generates a new private key when the user name changes, because the previous user still has the old key. */
 function newKeyFor(user: pulumi.Output<string>): pulumi.ResourceTransformation {
-    // Pulumi rejects an unknown `replacementTrigger` outside a preview, so pass null instead. This happens when
-    // `pulumi up --target` skips creating the RandomId that is part of the user name.
+    // The user name is unknown if `pulumi up --target` skips creating its RandomId. Pass null in that case, because
+    // Pulumi accepts an unknown `replacementTrigger` only in a preview.
     const replacementTrigger = resolveOutputs(user).then((value) =>
         pulumi.isUnknown(value) && !pulumi.runtime.isDryRun() ? null : value,
     );

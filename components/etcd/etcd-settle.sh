@@ -59,8 +59,8 @@ wait_for_turn() {
       "an earlier release of pulumi-kubeadm installed this etcd" "revert kubernetesVersion and run \`pulumi up\`, which updates etcd"
 }
 
-# Whether this member may restart now: either it is the only member, or it holds the restart lock and the other members
-# have a quorum.
+# Whether this member may restart now. A single-member cluster always allows a restart. In a larger cluster, the other
+# members must have a quorum, and this member must acquire the restart lock.
 may_restart() {
   is_alone || lock_if_quorum_survives
 }

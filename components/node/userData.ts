@@ -60,8 +60,8 @@ export function userData({ pool, kubelet, prepare, join, sysctls = {} }: UserDat
         JOIN: joinScript.renderShort(join),
     });
     const text = executable(firstBoot.renderShort({ NODE: pool.name, SELF_JOIN: executable(service) }));
-    // Append a hash of the KubeletConfiguration, so that changing it changes the user data. That replaces the running
-    // instances, which is the only way they get a new configuration.
+    // Instances read the KubeletConfiguration only when they join, so a new configuration needs new instances. Append
+    // the configuration's hash: any change to the user data replaces the instances.
     const compressed = gzip(`${text}# KubeletConfiguration ${fingerprint(kubelet)}\n`);
     if (compressed.length > limitBytes) {
         throw new Error(
@@ -73,8 +73,8 @@ export function userData({ pool, kubelet, prepare, join, sysctls = {} }: UserDat
 }
 
 /**
- * Returns shell code that runs `script`, to be appended to prepare.sh. The code first releases the lock that prepare.sh
- * holds (file descriptor 9), because `script` takes the same lock.
+ * Wraps a script so that it can be appended to prepare.sh. Both scripts take the same lock, so the wrapper first
+ * releases that lock (file descriptor 9).
  */
 function followingScript(script: string): string {
     return `exec 9>&-\nbash -s -- create <<<${quote(script)}\n`;

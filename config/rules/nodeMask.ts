@@ -15,7 +15,7 @@ export function nodeMaskFlag(config: MaskConfig): string {
     return isDualStack(config) || ipv4Flag in config.controllerManagerExtraArgs ? ipv4Flag : plainFlag;
 }
 
-/** The prefix length of each node's pod CIDR; NaN if the flag's value is invalid. */
+/** The prefix length of each node's IPv4 pod CIDR; NaN if the configured length is invalid. */
 export function nodeMask(config: MaskConfig): number {
     const given = maskText(config);
     if (given === undefined) {
@@ -25,15 +25,15 @@ export function nodeMask(config: MaskConfig): number {
     return mask >= prefixOf(config) && mask <= 32 ? mask : NaN;
 }
 
-/** The prefix length of each node's IPv6 pod CIDR; NaN if the flag's value is invalid. */
+/** The prefix length of each node's IPv6 pod CIDR; NaN if the configured length is invalid. */
 export function ipv6NodeMask(config: MaskConfig): number {
     const given = maskText(config, ipv6Flag) ?? "64";
     return /^[1-9]\d*$/.test(given) && Number(given) >= 32 && Number(given) <= 120 ? Number(given) : NaN;
 }
 
 /**
- * Validates one of the controller manager's `node-cidr-mask-size*` flags: it must be the right variant for this
- * cluster, and its value must fit podSubnet. The caller prefixes the returned error with the flag name.
+ * Validates the name and value of a `node-cidr-mask-size*` flag. For example, with dual stack the name must end in
+ * `-ipv4` or `-ipv6`. The caller prefixes the returned error with the flag name.
  */
 export function nodeMaskProblem(flag: string, config: MaskConfig): string | undefined {
     const { podSubnet, controllerManagerExtraArgs: flags } = config;

@@ -68,8 +68,9 @@ export function certificateRows(
 export interface SnapshotRow {
     readonly machine: string;
     readonly health: Health;
-    /** The state of the systemd snapshot timer and the result of its last run; empty if no snapshots are scheduled. */
+    /** The state of the systemd snapshot timer; empty if no snapshots are scheduled. */
     readonly schedule: string;
+    /** The result of the last scheduled snapshot; empty if no snapshots are scheduled. */
     readonly lastRun: string;
     /** When the newest snapshot was taken, in ISO 8601; empty when there is none. */
     readonly newest: string;

@@ -109,8 +109,8 @@ export class AwsIngress extends pulumi.ComponentResource {
     }
 
     /**
-     * Registers the instances of an autoscaling pool as targets, if they can run Traefik. Uses Attachments instead of
-     * the group's `targetGroupArns`, because the AWS provider detaches nothing when that input is removed.
+     * Registers an autoscaling pool's instances as load balancer targets, if the pool can run Traefik. Do not use the
+     * Auto Scaling group's `targetGroupArns` instead: the AWS provider detaches nothing when that input is removed.
      */
     attach(pool: string, group: autoscaling.Group): void {
         if (!this.spec.pools.some(({ name }) => name === pool)) {
