@@ -6,8 +6,8 @@ set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
 
-# generate VERSION: builds and runs the Go programs that generate the tables for one Kubernetes version. Their sources
-# are outside modules/, because any change to a module there invalidates its cached binaries.
+# generate VERSION: builds and runs the table generators for one Kubernetes version.
+# The generators' Go code is kept outside modules/, so that edits do not invalidate the cached binaries of the modules.
 generate() {
   local version=$1 programs=$CACHE/offline/settings/$1 minor etcd
   minor=$(cut -d . -f 1,2 <<<"$version")

@@ -71,8 +71,10 @@ async function run(action: "up" | "destroy", stack: Stack, settings: string, sou
 }
 
 /**
- * Called when the config key `kubeconfigs` has no entry `app`. Warns that the example app falls back to the admin
- * kubeconfig. Throws if the stack exports no admin kubeconfig, or if an earlier deployment used the `app` kubeconfig.
+ * Warns that the example app will use the admin kubeconfig, because `kubeconfigs.app` is not configured.
+ * Throws instead if:
+ * - the cluster's stack exports no admin kubeconfig; or
+ * - the app was previously deployed with `kubeconfigs.app`.
  */
 function reportMissingEntry(cluster: Stack, { kubeconfig }: Outputs): void {
     const remedy = `set kubeconfigs: {app: {role: edit, namespaces: [default]}} in Pulumi.${cluster.name}.yaml, and run npm start`;

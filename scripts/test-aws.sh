@@ -89,8 +89,8 @@ clean_up() {
   [[ ! -e $RUN/unfinished ]] || exit 1
 }
 
-# Starts keeper.sh, which runs the test and its cleanup, in the background and follows its log. This script holds a lock
-# on $RUN/awaited. Interrupting or killing it releases the lock, which tells keeper.sh to clean up.
+# Runs the test and the cleanup in a background process (keeper.sh), and follows the log.
+# If test-aws.sh is interrupted or killed, the lock on $RUN/awaited is released. keeper.sh then starts the cleanup.
 await_keeper() {
   local from
   from=$(($(wc --bytes <"$RUN/log") + 1))

@@ -36,8 +36,8 @@ export async function openWithInventory(stack: Stack): Promise<OpenCluster> {
 }
 
 /**
- * Summarizes the stack as deployed (platform, Kubernetes version and mirror), to decide which software to download or
- * build.
+ * Returns the settings that decide which software to download or build. The deployed platform and Kubernetes version
+ * take precedence over the stack's config file.
  */
 export function summarizeCluster(stack: Stack, { facts, mirror = "" }: Cluster): StackSummary {
     const ofFile = readSummary(stack, "");

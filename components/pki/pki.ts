@@ -157,7 +157,7 @@ function declareGenerations(
 /**
  * Saves the progress of the key rotation, if any, in the Pulumi state. Returns:
  * - `keys`: the encryption keys for Secrets;
- * - `recorded`: a function that wraps an output, so that it resolves only after the progress is saved.
+ * - `recorded(output)`: a copy of `output` that resolves only after the progress is saved.
  */
 function declareHistory(
     name: string,

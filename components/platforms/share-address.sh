@@ -61,8 +61,8 @@ install_keepalived() {
   DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=300 install --yes --quiet keepalived >/dev/null
 }
 
-# Prints the new keepalived configuration, with the machines that are about to be removed still listed as VRRP peers. If
-# those machines stopped receiving VRRP packets while still running, they would also claim the virtual IP.
+# Prints the desired keepalived configuration plus the old VRRP peers. A machine that is about to be removed must keep
+# receiving VRRP packets, or it would also claim the virtual IP.
 with_leaving_peers() {
   local described leaving="" heading="unicast_peer {"
   described=$(<"$address_config")
@@ -84,8 +84,8 @@ address_is_held() {
   seen=$(timeout 2 bash -c "exec 3<>/dev/tcp/$VIRTUAL_ADDRESS/6443" 2>&1) || [[ $seen == *"Connection refused"* ]]
 }
 
-# Runs when Pulumi deletes this script's resource, and removes the keepalived setup. If a replacement resource has
-# already run on this machine, it keeps the setup and only drops the removed machines from the VRRP peers.
+# Removes the keepalived setup when Pulumi deletes this script's resource. If a replacement resource has already run on
+# this machine, keepalived keeps running and only the old VRRP peers are removed.
 delete_share() {
   local sum
   [[ -e $address_shares ]] || return 0

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs one kubectl command for a chart or manifest, with INPUT on stdin.
-# If SAVES_EDIT is true, the output is saved instead of printed. This is how manually edited objects are backed up.
+# SAVES_EDIT=true backs up objects that a user edited by hand: kubectl's output goes to a file instead of stdout.
 : "${ARGUMENTS[@]:?}" "${INPUT?}" "${SAVES_EDIT:?}"
 
 main() {

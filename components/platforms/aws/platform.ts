@@ -153,9 +153,9 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                 instanceProfile: this.iam.profile(kind),
                 proxy: this.admin.connection,
             };
-            // If the user supplies the bastion, all instances depend on it, so that it is validated first.
-            // etcd machines always depend on the bastion: when one is replaced, a command on the bastion first removes
-            // the old etcd member.
+            // An instance depends on the bastion in two cases:
+            // - The user supplied the bastion, which must be validated before any instance is created.
+            // - The instance is an etcd machine. Before a replacement, the bastion must remove the old etcd member.
             const after = args.bastion === undefined || kind === "etcd" ? [bastion] : [];
             return new AwsMachine(
                 `${name}-${spec.name}`,
@@ -165,9 +165,8 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                     spec,
                     hasEtcd: kind === "etcd" || (kind === "controlPlane" && etcd === "stacked"),
                     origin: args.origin,
-                    // Give each etcd machine an IP that outlives its instance. A joining member needs the IPs of all
-                    // members. In a rolling replacement, it would otherwise wait for the IPs of new instances that are
-                    // created only after it has joined.
+                    // Keep an etcd machine's IP across replacements, to avoid a deadlock. A joining member needs the
+                    // IPs of all members, but the new etcd-2 is created only after the new etcd-1 has joined.
                     keepsAddress: kind === "etcd",
                     surges: args.surges && kind !== "etcd",
                 },
