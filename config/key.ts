@@ -19,12 +19,12 @@ interface KeyBase {
     readonly secretIf?: RegExp;
     /**
      * Why the key cannot change on a running cluster, such as "determines the addresses of running pods". The error
-     * message includes this text. Omit it if the key can change.
+     * message includes this text. Omit this field if the key can change.
      */
     readonly fixed?: string;
     /**
-     * How a change to this key affects running nodes, such as by restarting the kubelet. Omit this field if the key
-     * does not affect running nodes. Set it to `{}` if `components/changes/changeEffects.ts` computes the effect.
+     * What happens to running nodes when the key changes, such as a kubelet restart. Omitted if nothing happens.
+     * Use `{}` if `components/changes/changeEffects.ts` computes the effect.
      */
     readonly setting?: SettingEffect;
 }

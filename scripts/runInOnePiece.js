@@ -8,8 +8,8 @@ const root = join(__dirname, "..");
 const { bundles = {} } = require("../package.json");
 
 /**
- * Bundles and runs the TypeScript file `entryPoint`, and re-exports its exports from the calling file.
- * `caller` is the calling file's `module` object. `entryPoint` is relative to that file's folder.
+ * Bundles and runs a TypeScript file. The bundle's exports become the exports of the calling module.
+ * Example: `runInOnePiece(module, "main.ts")` runs main.ts from the calling module's folder.
  */
 module.exports = function runInOnePiece(caller, entryPoint) {
     const source = join(caller.path, entryPoint);

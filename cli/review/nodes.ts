@@ -28,7 +28,7 @@ export function nodeCommand(urn: string): { readonly node: string; readonly scri
     return node !== undefined && script !== "rollout" && isNodeCommand(urn) ? { node, script } : undefined;
 }
 
-/** The nodes for which Pulumi plans the operation `op` (such as "create") on any of `scripts` (such as "join"). */
+/** Finds nodes by planned operation. `nodesWith(steps, "create", ["join"])` lists the nodes that get a join script. */
 export function nodesWith(steps: readonly Step[], op: string, scripts: readonly string[]): string[] {
     const commands = steps.filter((step) => step.op === op).flatMap(({ urn }) => nodeCommand(urn) ?? []);
     return [...new Set(commands.filter(({ script }) => scripts.includes(script)).map(({ node }) => node))];

@@ -20,7 +20,7 @@ export interface OwnedObject {
     readonly manager: "pulumi-kubeadm" | "kubeadm" | typeof fieldManager;
     /** Whether users and controllers may edit the object. If true, only its existence is checked. */
     readonly allowsEdits?: boolean;
-    /** The desired manifest. Health checks verify that its fields exist in the live object, whatever their values. */
+    /** The desired manifest. Health checks require each field to exist in the live object, but ignore the values. */
     readonly manifest: Manifest;
 }
 

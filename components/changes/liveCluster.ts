@@ -15,7 +15,7 @@ const verdicts = ["live", "foreign", "down", "unreachable"] as const;
 /** The data read from the running cluster before an update. */
 export interface LiveCluster extends Storage {
     readonly api: (typeof verdicts)[number];
-    /** The data of the ConfigMap `pulumi-kubeadm-state`, which says which Pulumi state last changed the cluster. */
+    /** Identifies the Pulumi state that last changed the cluster. Read from the ConfigMap `pulumi-kubeadm-state`. */
     readonly record: Readonly<Record<string, string>> | undefined;
     /** The response body for each of `LiveClusterArgs.paths`, in the same order; absent if no path was read. */
     readonly bodies?: readonly (string | undefined)[];

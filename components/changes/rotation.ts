@@ -59,8 +59,8 @@ function newKeyRules(from: Rotation | undefined, after: ClusterFacts, newKey: nu
 
 /**
  * The key rotation phases that the user may switch to. The order is `trust`, `sign`, `finish`, and machines must never
- * be more than one phase apart. So if the last switch was interrupted, the only alternative to completing it is to go
- * back. Going back from `finish` to `sign` is never allowed.
+ * be more than one phase apart. An interrupted switch must therefore be completed or undone before any other switch.
+ * The switch from `sign` to `finish` can never be undone.
  */
 function allowedPhases(saved: RotationRecord | undefined, isComplete: boolean): Rotation[] {
     const current = saved?.to ?? neverRotated;

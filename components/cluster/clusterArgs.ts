@@ -21,14 +21,11 @@ export interface ClusterArgs extends RestoreSource {
     readonly renewals: Readonly<Record<string, string>>;
     /** Changing this date renews the kubelet serving certificates of all workers. */
     readonly workerCertificatesIssued?: string | undefined;
-    /** For each node name, which machine was allowed to join and when, as of the last completed `pulumi up`. */
+    /** The machines that were allowed to join the cluster, by node name. Saved by the last completed `pulumi up`. */
     readonly admissions: Readonly<Record<string, Admission>>;
     /** Version of the Secrets encryption key that all API servers have when `pulumi up` starts. @default 0 */
     readonly keyVersion?: number;
-    /**
-     * Fingerprints of the running cluster's CA keys, its service account key, and the seed from which its encryption
-     * keys are derived. @default none
-     */
+    /** Fingerprints of the running cluster's CA keys, service account key and encryption key seed. @default none */
     readonly keys?: Fingerprints;
     /** How to obtain the PKI's keys, and how far a key rotation has progressed. @default one generated set of keys */
     readonly keyPlan?: KeyPlan;

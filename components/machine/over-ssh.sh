@@ -50,7 +50,7 @@ run_remotely() {
     3< <(echo "$CLAIM") 2>&1 | forward_progress
 }
 
-# Copies progress lines to file descriptor 4 (the script's stderr), so that the user sees them immediately. All other
+# Sends progress lines to file descriptor 4 (the script's stderr), so that the user sees them immediately. All other
 # lines go to stdout, which the caller captures.
 forward_progress() {
   local line

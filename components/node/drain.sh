@@ -19,8 +19,8 @@ main() {
   fi
 }
 
-# needs_drain VERSIONS: whether the kubelet's minor version or containerd's version changes. A kubelet patch release
-# needs no drain.
+# needs_drain VERSIONS: whether the kubelet's minor version or containerd's version changes. VERSIONS holds the node's
+# current kubelet and containerd versions, such as "1.37.1 2.3.7".
 needs_drain() {
   local kubelet=${1% *} containerd=${1#* }
   [[ -n $1 && (${kubelet%.*} != "${KUBERNETES_VERSION%.*}" || $containerd != "$CONTAINERD_VERSION") ]]
@@ -36,7 +36,7 @@ wait_for_pool_capacity() {
   flock --unlock 8
 }
 
-# Annotates and cordons the node if maxUnavailable allows it. The annotation makes other drains count it as unavailable.
+# Cordons and annotates the node, unless the pool has reached maxUnavailable. pool_has_room counts the annotated nodes.
 cordon_if_pool_has_room() {
   pool_has_room && mark_drained "$reason" && kubectl cordon "$NODE"
 }

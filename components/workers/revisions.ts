@@ -7,8 +7,8 @@ export interface Revision {
 }
 
 /**
- * Serializes the workers' checksums, which are an input of the Pulumi resource that runs the rollout. Workers with the
- * same checksums share a line, such as "machine=CHECKSUM node=CHECKSUM worker-1 worker-2".
+ * Formats each worker's `Revision` for the stdin of the pool's rollout step.
+ * Workers with the same `Revision` share a line, such as "machine=CHECKSUM node=CHECKSUM worker-1 worker-2".
  */
 export function formatRevisions(revisions: ReadonlyMap<string, Revision>): string {
     const groups = new Map<string, string[]>();

@@ -1,8 +1,8 @@
 import type { ClusterConfig } from "../clusterConfig";
 
 /**
- * The upper limit of `renewCertificatesBefore`. kubeadm's certificates are valid for 365 days, so a value close to that
- * would renew them on almost every update.
+ * The upper limit of `renewCertificatesBefore`. kubeadm's certificates are valid for 365 days. A setting near 365
+ * would trigger a renewal on almost every update.
  */
 const maxDays = 300;
 

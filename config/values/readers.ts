@@ -204,8 +204,8 @@ export function problemsIn(error: unknown): readonly string[] {
 }
 
 /**
- * Parses a map, and rejects keys that are not in `known`. The error prints `subject`, such as "the valid fields are",
- * followed by the known keys.
+ * Parses a map, and rejects keys that are not in `known`. The error lists the known keys.
+ * `subject` is the text before that list, such as "the valid fields are".
  */
 export function mapWith(subject: string, known: readonly string[], value: Json): Readonly<Record<string, Json>> {
     const map = anyMap(value);

@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { execaSync } from "execa";
 
 const folder = "test/e2e/scenarios/dayTwo/";
-/** replace.ts is skipped, because it only imports a scenario that `npm run test:e2e` already runs. */
+/** `readScenarios` omits replace.ts, which only imports a scenario that `npm run test:e2e` already runs. */
 const alias = `${folder}replace.ts`;
 
 export interface Scenario {

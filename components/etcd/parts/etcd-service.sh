@@ -3,7 +3,7 @@
 
 # This file records which etcd member (by ID) owns the data directory.
 readonly member_record=/var/lib/pulumi-kubeadm/etcd-member
-# This file records the Kubernetes version that was configured when this etcd member was last updated.
+# Holds the cluster's configured Kubernetes version, as of this etcd member's last update.
 readonly version_record=/var/lib/pulumi-kubeadm/kubernetes-version
 # Holds the initial cluster settings, which etcd reads only on its first start.
 readonly first_start=/etc/etcd/first-start.env

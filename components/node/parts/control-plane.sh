@@ -45,8 +45,8 @@ remove_earlier_files() {
 }
 
 # Pulls the new control plane images before the old pods are stopped, to keep the outage short. Does nothing if the
-# images come from a local mirror folder. A failed pull in the loop is ignored: an image set by a kubeadm patch may need
-# credentials, so it is left for the kubelet to pull.
+# images come from a local mirror folder. Pull errors from containerd_client are ignored, because an image set by a
+# kubeadm patch may need credentials. The kubelet pulls such an image later.
 pull_images() {
   local image missing
   [[ $MIRROR != file://* || $CONFIG == *$'\nimageRepository: '* ]] || return 0
