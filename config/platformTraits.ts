@@ -3,8 +3,8 @@ import type { ClusterConfig } from "./clusterConfig";
 /** The properties of a platform that are needed to validate the config and to predict the effects of changing it. */
 export interface PlatformTraits {
     /**
-     * The names of the load balancers and of the machine that runs kubectl. The config key `replace` accepts these
-     * names as well as node names.
+     * The names of the cluster's support machines: load balancers, and any bastion or admin host. The config key
+     * `replace` accepts these names as well as node names.
      */
     readonly machinesInFront: (config: ClusterConfig) => readonly string[];
     /** The config key that sets machine sizes. */

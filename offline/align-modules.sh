@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Makes the Go modules in modules/ use the same version of each shared dependency, so that it is compiled only once.
 # The newest required version wins. With --check, only lists the outdated dependencies.
-# Modules that match $optional are upgraded too, but have no say in the version. Otherwise, changing an optional module
-# would make `npm start` recompile the others. Modules listed in unaligned.txt are ignored.
+# Only modules that do not match $optional decide the version, so changing an optional module never makes `npm start`
+# recompile the others. Optional modules still get the upgrades. Modules listed in unaligned.txt are ignored.
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/modules"
 export LC_ALL=C GOTOOLCHAIN=${GOTOOLCHAIN:-local} GOWORK=off GOFLAGS=-mod=mod
@@ -46,7 +46,7 @@ older_requirements() {
 }
 
 # Prints the upgrades to skip as "MODULE PREFIX" lines, where PREFIX matches the start of a dependency's PATH@VERSION.
-# They come from go.mod: `tool` names the program being built, whose version is pinned, and `exclude` bans versions.
+# The program being built (`tool` in go.mod) must keep its pinned version. Banned versions (`exclude`) are skipped too.
 kept_versions() {
   lines_of tool | sed --regexp-extended 's#^([^ ]+ (github\.com/)?[^/]+/).*#\1#'
   lines_of exclude | sed --regexp-extended 's#^([^ ]+ [^ ]+) ([^ ]+).*#\1@\2#'

@@ -143,8 +143,8 @@ function podSpec(): Record<string, unknown> {
                     // interface, which may not be on the nodes' network.
                     "--iface=$(NODE_ADDRESS)",
                 ],
-                // Makes a DaemonSet rollout wait until flannel has set up the network. A readiness probe would add
-                // nothing, because /readyz never fails after that.
+                // Makes a DaemonSet rollout wait until flannel has set up the network. No readiness probe is needed,
+                // because /readyz never fails after its first success.
                 startupProbe: { httpGet: { ...health, path: "/readyz" }, periodSeconds: 1, failureThreshold: 600 },
                 env: [
                     { name: "NODE_ADDRESS", valueFrom: { fieldRef: { fieldPath: "status.hostIP" } } },

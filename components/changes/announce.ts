@@ -21,9 +21,8 @@ export async function advise(line: string, component?: Component): Promise<void>
 }
 
 /**
- * Logs the files and images that are missing from the configured mirrors or could not be checked. A missing file or
- * image is only a warning, because the machines may already have the file, or may pull the image from its upstream
- * registry.
+ * Logs the results of checking the configured mirrors. Missing files and images cause only warnings: a machine may
+ * already have the files, and may pull the images from upstream.
  */
 export async function adviseOfMirrors(
     { missing, unchecked }: Readonly<Record<"missing" | "unchecked", readonly string[]>>,

@@ -8,7 +8,7 @@ import { isRestored } from "./restores";
 /** Flags that the kubelet applies only when it creates its Node object. */
 const registrationFlags = ["node-labels", "provider-id"];
 
-/** The preview lines for changed kubelet flags, such as which kubelets restart. Skips nodes being replaced. */
+/** Lists the effects of changing kubelet flags (mainly restarts) for the preview. Skips nodes being replaced. */
 export function kubeletFlagEffects(before: ClusterFacts, after: ClusterFacts): Effect[] {
     const key = "kubeletExtraArgs";
     const nodes = keptNodes(before, after).filter((name) => changesKubeletFlags(before, after, name));

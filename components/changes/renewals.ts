@@ -20,8 +20,10 @@ export function renewals(
 }
 
 /**
- * Decides whether to renew the workers' kubelet serving certificates. Returns `today` if they are missing or expire
- * within `days`; the new date triggers the renewal. Otherwise returns their current issue date, `before`.
+ * Returns the issue date for the workers' kubelet serving certificates. Changing the date renews the certificates.
+ * The date moves to today if the certificates are missing or expire within the given number of days.
+ *
+ * @param before - the issue date of the existing certificates
  */
 export function issueDate(
     before: string | undefined,

@@ -6,9 +6,8 @@ import type { Values } from "./remoteScript";
 import { Script } from "./script";
 
 /**
- * A wrapper that runs on the user's computer, in a `LocalScript` resource, and runs another script on a machine with
- * `ssh`. Use it for resources that clean up the machine on delete. Deleting a `RemoteScript` resource fails if the
- * machine is unreachable; this wrapper skips the cleanup instead.
+ * Lets a `LocalScript` resource run a script on a remote machine with `ssh`. Use this wrapper for resources that clean
+ * up a machine on delete. If the machine is unreachable, the wrapper skips the cleanup; a `RemoteScript` would fail.
  */
 export const overSsh = new Script("components/machine/over-ssh.sh", "ssh.sh");
 

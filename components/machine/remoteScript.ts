@@ -45,8 +45,8 @@ export class RemoteScript extends remote.Command {
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
         const stdin = pulumi.secret(stdinOf(args));
         const followed = args.follows === undefined ? [] : [args.follows];
-        // With `follows`, the triggers are marked secret below, so that a preview prints their diff as one line.
-        // `hideDiffs` is no alternative: it makes the preview print all other inputs.
+        // To keep previews short, the triggers are made secret if `args.follows` is set: a secret's diff is one line.
+        // Do not use Pulumi's `hideDiffs` option instead, because the preview would then print all other inputs.
         const triggers = [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== "");
         super(
             name,
@@ -90,11 +90,11 @@ export class RemoteScript extends remote.Command {
 }
 
 /**
- * Returns a resource's ID without the dependency on that resource, for use in a Command's `triggers`. The caller must
- * add the resource to `dependsOn`.
+ * Returns a resource's ID for use in a Command's `triggers`. The result carries no Pulumi dependency, so the caller
+ * must add the resource to `dependsOn`.
  *
- * With the plain `id`, Pulumi would also delete the Command when it deletes the resource to replace it. The preview
- * would then print all of the Command's inputs.
+ * A dependency in `triggers` would clutter the preview: a delete-before-replace of the resource would delete the
+ * Command too, and Pulumi would print all of the Command's inputs.
  */
 export function idAsTrigger({ id }: pulumi.CustomResource): pulumi.Output<string> {
     return withoutDependencies(id);

@@ -41,8 +41,8 @@ export interface RotationRecord {
 }
 
 /**
- * Describes the cluster's keys, either as saved or as desired. `sources` maps each PKI version to the inputs for
- * creating its keys. `record` is the progress of the key rotation.
+ * Describes the keys that the cluster has before an update, or should have afterwards.
+ * `sources` holds the inputs for creating each PKI version's keys. `record` is the progress of the key rotation.
  */
 export interface KeyPlan {
     readonly sources: ReadonlyMap<number, GenerationSource>;
@@ -68,7 +68,7 @@ export function signingVersion({ version, phase }: Rotation): number {
 
 /**
  * The PKI version of the last finished key rotation. New encryption keys are derived from that version's random seed.
- * The seed of an unfinished rotation is not safe to use, because it is deleted if the rotation is reverted.
+ * An unfinished rotation's seed must not be used, because reverting the rotation deletes that seed.
  */
 export function finishedVersion({ version, phase }: Rotation): number {
     return phase === "finish" ? version : version - 1;

@@ -30,7 +30,9 @@ const kinds = {
 export type Kind = keyof typeof kinds;
 
 /**
- * Returns an error message if a value has the wrong type. The message quotes `typed`, the value as the user wrote it.
+ * Returns an error message if a value has the wrong type.
+ *
+ * @param typed - the user's original input, to show in the message
  */
 export function typeProblem(kind: Kind, value: Json, typed = value): string | undefined {
     return kinds[kind].fits(value) ? undefined : `: ${quoted(typed)} ${kinds[kind].unlike}`;

@@ -9,8 +9,8 @@ import type { Stack } from "../../stack/stack";
 import type { StackSummary } from "../../stack/summary";
 
 /**
- * Warns if a new stack already has a kubeconfig or encrypted config values, which suggests that its Pulumi state was
- * lost. This is not an error: they also remain when the cluster was destroyed from another computer.
+ * Warns that the Pulumi state may be lost if a new stack already has a kubeconfig or encrypted config values.
+ * The user may continue, because destroying the cluster from another computer leaves the same traces.
  */
 export async function confirmNewStack(stack: Stack, asks: boolean): Promise<void> {
     const sign = signOfLostState(stack);
