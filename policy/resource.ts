@@ -12,8 +12,8 @@ export interface Rule {
     readonly description: string;
     readonly enforcementLevel: "mandatory" | "advisory";
     /**
-     * Whether the rule checks API server settings. These come from kubeadm's ClusterConfiguration or, while that is
-     * unknown in a preview, from the KubeadmCluster's `apiServer` output.
+     * Whether the rule checks API server settings. Such a rule reads kubeadm's ClusterConfiguration. If the
+     * ClusterConfiguration is unknown during a preview, the rule reads the KubeadmCluster's `apiServer` output.
      */
     readonly checksApiServer?: boolean;
     /** Lists a resource's violations, each with its fix. Empty if the resource complies. */

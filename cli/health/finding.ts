@@ -32,10 +32,7 @@ export interface Finding {
     readonly repair: string;
     /** The actions that `npm run repair` takes; absent if the user must fix the problem by hand. */
     readonly fixes?: readonly Fix[];
-    /**
-     * Present if `npm run repair` must not reapply the configuration while this problem exists, because that would harm
-     * the cluster.
-     */
+    /** Stops `npm run repair` from reapplying the configuration. Set when reapplying could harm the cluster. */
     readonly preventsRepair?: true;
 }
 

@@ -17,8 +17,8 @@ export interface Observation {
     readonly machines: ReadonlyMap<string, Result<MachineReport>>;
     readonly api: Result<ApiAnswer>;
     /**
-     * The live state of the Kubernetes objects that the stack manages, by API path. `objects` and `risks` are only
-     * collected if the API server is reachable and the stack lists its objects in `Described.inventory`.
+     * The live state of the Kubernetes objects that the stack manages, by API path.
+     * `objects` and `risks` are absent if the API server is unreachable or the stack has no inventory of objects.
      */
     readonly objects?: Result<ReadonlyMap<string, LiveObject>>;
     readonly risks?: Result<readonly Risk[]>;

@@ -6,9 +6,8 @@ import { nameOf, type Plan } from "./preview";
  * Returns a hash of each resource's planned change, by resource name. The hashes reveal whether two plans differ, even
  * in scripts and secrets that the preview does not show.
  *
- * `urns` are the cluster's resources. Their secrets are safe to hash: the inputs also contain private keys, which
- * defeat brute-force guessing. `otherUrns` are the user's own resources. They may have no such key, so their secrets
- * are not hashed.
+ * Secrets in the user's own resources (`otherUrns`) are left out, because a weak secret could be brute-forced from the
+ * hash. Secrets in the cluster's resources (`urns`) are safe to include: they are hashed together with private keys.
  */
 export function checksums(
     { resourcePlans = {} }: Plan,

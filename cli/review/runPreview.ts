@@ -27,7 +27,7 @@ export async function previewStack(stack: Stack, flags: readonly string[] = []):
     return readPreview(stdout);
 }
 
-/** Whether the current preview matches the one that the user saved, and has no errors. If not, prints why. */
+/** Whether the current preview is error-free and matches the user's saved preview. If not, prints why. */
 export function matchesReview(reviewed: Review, now: Review): boolean {
     const lines = differences(reviewed, now);
     if (lines.length === 0 && now.refused.length === 0) {

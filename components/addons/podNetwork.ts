@@ -16,8 +16,8 @@ export interface PodNetwork {
     /** The resources that must exist before nodes join. */
     readonly beforeNodes: readonly pulumi.Resource[];
     /**
-     * Declares the rest of the pod network. In an existing cluster, these resources wait until all nodes (`members`)
-     * are updated. Returns the pod network's `Addon` resources, including those in `beforeNodes`.
+     * Declares the rest of the pod network. In an existing cluster, Pulumi updates all nodes (`members`) first.
+     * Returns every `Addon` of the whole pod network.
      */
     afterNodes(members: readonly pulumi.Resource[]): Addon[];
 }

@@ -28,8 +28,8 @@ export function adoptionFacts(
 /**
  * Validates the config key `adoption`.
  *
- * `hasClaims` is true if the Pulumi state already has claims: resources that reserve a machine for this cluster. In
- * that case `adoption: observe` is refused, because it would delete the claims, which resets their machines.
+ * `hasClaims` is true if the stack has already reserved machines. Switching to `adoption: observe` would release and
+ * wipe those machines, so the switch is refused.
  */
 export function adoptionProblems(
     wanted: ClusterConfig["adoption"],
@@ -58,8 +58,8 @@ export function adoptionProblems(
         return ['adoption: this config key is missing; set it to "observe" or "manage" until the adoption is done'];
     }
     const changes = [
-        // Machines must not change until adoption is complete. The exception: once an update with `adoption: manage`
-        // has begun, nodes may be replaced, because a machine could fail during that update.
+        // Refuse machine changes until adoption is complete. Allow node replacements in a partly adopted cluster
+        // (`isInitialized`), so that a broken machine cannot block the rest of the adoption.
         ...machineChanges(before, after, isInitialized ? replacedNodes(before, after) : []),
         ...(keyVersionOf(before) === keyVersionOf(after) ? [] : ["a new encryptionKeyVersion"]),
         ...(after.rotation === undefined ? [] : ["a rotation"]),

@@ -2,7 +2,10 @@ import { type Effect, effectOn, type Impact } from "../../config/effects";
 import type { PlatformTraits } from "../../config/platformTraits";
 import { dataLoss, type MachineKind } from "./dataLoss";
 
-/** The machines that leave the cluster, by kind. `instances` stands for the machines of removed autoscaling pools. */
+/**
+ * The names of the machines that leave the cluster, by kind. For autoscaling pools, `instances` holds a single label
+ * instead, such as "instances of gpu, spot".
+ */
 export type Removed = Readonly<Record<MachineKind | "instances", readonly string[]>>;
 
 /** Describes, for the preview, what happens to the machines that are removed. */

@@ -15,8 +15,7 @@ main() {
   cd "$notes" || exit
   exec 8>lock
   for name in $(newest_first "${1:-etcd-*.db}"); do
-    # Hold the lock for one upload at a time. A concurrent run can then upload a new snapshot without waiting for this
-    # whole loop.
+    # Release the lock after each upload, so that another run can upload a new snapshot before this loop ends.
     flock 8
     is_done "$name" || send "$name" || status=$reported
     rm --force partial

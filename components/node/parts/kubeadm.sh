@@ -114,9 +114,8 @@ explain_kubeadm() {
   fail "${seen:-kubeadm failed}" "unknown" "see the log below"
 }
 
-# Prints a table of kubeadm errors. Each line has an error pattern, its cause and its fix, separated by "#". The first
-# match wins, so specific patterns come first. "required cgroups disabled" is left out, since kubeadm prints it for any
-# kubelet failure.
+# Prints the known kubeadm errors as PATTERN#CAUSE#FIX lines. The first match wins, so put specific patterns first.
+# Do not add a pattern for "required cgroups disabled": kubeadm prints that text for any kubelet failure.
 known_causes() {
   cat <<'CAUSES'
 ERROR ImagePull|failed to pull image#an image could not be pulled#check that the registry is reachable

@@ -40,8 +40,8 @@ export interface HostSpec extends HostInputs {
     /** How many times this machine has been replaced through the config key `replace`. */
     readonly generation: number;
     /**
-     * The `hostKey` and `identity` settings that the machine had when it was added to the cluster. They identify the
-     * machine, so that rotating its host key does not replace it. @default the current host key
+     * Lets the user rotate the SSH host key without making Pulumi replace the machine. Holds the `hostKey` and
+     * `identity` settings from when the machine was added to the cluster. @default the current host key
      */
     readonly claimedAs?: string | undefined;
     /**
@@ -75,7 +75,7 @@ export interface HostsPlatformArgs {
     readonly overAdmin: boolean;
     /** Identifies the last etcd restore; empty if there was none. */
     readonly origin: string;
-    /** A placeholder resource that is replaced when an etcd snapshot is restored. All machines depend on it. */
+    /** Makes an etcd restore rebuild the machines: they all depend on this resource, and each restore replaces it. */
     readonly data: pulumi.Resource;
     /** Prefix for the machines' resource names. @default none */
     readonly prefix?: string;
@@ -195,9 +195,9 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
         const after = args.isRunning ? [this.admin.resource] : [];
         this.machines = args.nodes.map((spec) => machine(spec, over, after));
         const shares = args.admin.adoption === "observe" ? [] : this.shareAddress(args);
-        // Nodes wait for keepalived before they join, unless it runs on the control planes of an existing cluster. That
-        // could deadlock: a control plane is replaced only after the new nodes have joined, and they would be waiting
-        // for keepalived on its replacement.
+        // Make nodes wait for keepalived before they join. Skip the wait in a running cluster without load balancers,
+        // where keepalived runs on the control planes. Replacing a control plane could otherwise deadlock: new nodes
+        // wait for keepalived, keepalived waits for the replacement, and the replacement waits for the new nodes.
         this.movingEndpoint = this.loadBalancers.length > 0 || !args.isRunning ? shares : [];
         this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
         this.knownHosts = knownHosts([this.admin, ...second, ...this.machines]);

@@ -4,8 +4,8 @@ import { addressAt, parseSubnet, size } from "../../../base/subnet";
 const loadBalancer = 5;
 const workers = 100;
 /**
- * The addresses of the load balancers in a cluster that has two, as offsets in the subnet (6 means 172.30.0.6 in
- * 172.30.0.0/24). They share a virtual IP at offset 5, the address that a single load balancer would have.
+ * Subnet offsets for a pair of load balancers. For example, offset 6 in 172.30.0.0/24 is 172.30.0.6.
+ * The pair's virtual IP is at offset 5, where a single load balancer would be.
  */
 const pair = { "load-balancer": 6, "load-balancer-2": 7 };
 /** The base offset in the subnet for each kind of machine. For example, control-plane-2 is at offset 10 + 2. */

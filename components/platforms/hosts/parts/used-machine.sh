@@ -23,8 +23,8 @@ has_service() {
   [[ -n $(systemctl show --property FragmentPath --value "$1.service") ]]
 }
 
-# Whether someone has configured HAProxy. A config file or a running service does not prove that, because installing the
-# Debian package creates both.
+# Whether someone has configured HAProxy. On Debian only an edited config file counts, because merely installing the
+# package writes a default config and starts the service.
 haproxy_is_configured() {
   local config=/etc/haproxy/haproxy.cfg
   [[ -e $config ]] || return 1
