@@ -84,7 +84,7 @@ export function nameOf(urn: string): string {
 /** Matches the Pulumi component types that represent a machine or a worker pool. */
 export const machineTypes = /^kubeadm:index:(Node|EtcdMember|LoadBalancer)$/;
 
-/** The machine name in a component's URN. Only load balancer names have their cluster prefix removed. */
+/** The machine name in a URN. A load balancer's name is shortened: "prod-load-balancer" becomes "load-balancer". */
 export function machineOf(urn: string): string {
     const [balancer = "load-balancer"] = /load-balancer(-\d+)?$/.exec(nameOf(urn)) ?? [];
     return typeOf(urn) === "kubeadm:index:LoadBalancer" ? balancer : nameOf(urn);

@@ -30,7 +30,7 @@ import { type ClusterFacts, knownNodes } from "./clusterFacts";
 
 type Settings = ClusterFacts["settings"];
 
-/** What restarts when a kubeadm patch changes. The key is the patch target, with which the file name starts. */
+/** What restarts when a kubeadm patch changes, keyed by the prefix of the patch's file name. */
 const effectByPatchTarget: Readonly<Record<string, SettingEffect>> = {
     "kube-apiserver": restarts.apiServer,
     "kube-controller-manager": restarts.controllerManager,

@@ -145,8 +145,8 @@ function controlPlaneRules(before: ClusterFacts, after: ClusterFacts): string[] 
 }
 
 /**
- * Refuses an update that both adds control planes and changes or removes a flag that names a file, such as
- * `--audit-policy-file`. A new control plane joins with the cluster's old flags, and would lack the old file.
+ * Refuses to change or remove a file flag, such as `--audit-policy-file`, while control planes are being added.
+ * A new control plane joins with the cluster's old flags, and would lack the old file.
  */
 function flagFileRules(before: ClusterFacts, after: ClusterFacts): string[] {
     const replaced = replacedNodes(before, after);

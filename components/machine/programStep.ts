@@ -20,9 +20,11 @@ export interface ProgramStepArgs extends Pick<local.CommandArgs, "stdin" | "dele
 }
 
 /**
- * A resource that calls the TypeScript function `run` when it is created or replaced. It is a `local.Command` whose
- * shell command calls back into the running Pulumi program over a socket. This keeps the scripts and secrets that `run`
- * uses out of the Pulumi state. `delete` cannot call back, because `pulumi destroy` does not run the program.
+ * Runs a TypeScript function when Pulumi creates or replaces this resource. The scripts and secrets that the function
+ * uses stay out of the Pulumi state.
+ *
+ * The resource's shell command calls the function in the running Pulumi program, over a socket. The `delete` command
+ * must be self-contained, because `pulumi destroy` does not run the program.
  */
 export class ProgramStep extends local.Command {
     private readonly desired: unknown;

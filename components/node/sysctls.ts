@@ -34,8 +34,8 @@ export function sysctlScripts(sysctls: Sysctls): SysctlScript[] {
 /**
  * Declares the resources that set kernel parameters on a machine; none if `sysctls` is empty.
  *
- * Deleting these resources restores the original values, unless Pulumi also deletes the machine. That exception matters
- * when the machines are containers: they share one kernel, so restoring a value would affect them all.
+ * Deleting these resources restores the original values. Deleting the whole machine does not, because the machine may
+ * be a container that shares its kernel with the remaining nodes.
  */
 export function sysctlStep(
     name: string,
@@ -46,8 +46,8 @@ export function sysctlStep(
 ): LocalScript[] {
     const steps: LocalScript[] = [];
     for (const { suffix, script, values: own } of sysctlScripts(sysctls)) {
-        // prepare.sh sets default sysctls, which may overwrite the user's. Passing its resource ID as PREPARED makes
-        // this script rerun after each run of prepare.sh.
+        // Reapply the user's sysctls after each run of prepare.sh, which may overwrite them with defaults. PREPARED
+        // changes with each such run, so Pulumi reruns the sysctl script.
         const values = { NODE: nodeNameOf(machine), ...own, PREPARED: prepared.id };
         const inOrder = pulumi.mergeOptions(opts, { dependsOn: [prepared, ...steps] });
         steps.push(reversibleStep(`${name}${suffix}`, { machine, script, values }, inOrder));

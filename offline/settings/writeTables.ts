@@ -1,6 +1,5 @@
-// Writes the flags, config fields and feature gates that a Kubernetes minor version supports to a file such as
-// 1.36.json. Also writes the file for the previous version (1.35.json), if a text file in this folder (1.35.txt) lists
-// how the two versions differ.
+// Generates a file such as 1.36.json, which lists the flags, config fields and feature gates of Kubernetes 1.36.
+// Also generates 1.35.json if this folder contains 1.35.txt, a list of the differences between the two versions.
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -7,7 +7,7 @@ export interface Runner {
     results(): Results;
 }
 
-/** Runs each pending scenario once. If one fails, the rest that shared its cluster continue on a new cluster. */
+/** Runs each pending scenario once. After a failure, the remaining scenarios continue on a new cluster. */
 export async function runPending(scenarios: readonly Scenario[], runner: Runner): Promise<void> {
     let waiting = pendingScenarios(scenarios, runner.results());
     while (waiting.length > 0) {

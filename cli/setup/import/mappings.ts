@@ -31,8 +31,8 @@ function to(path: string, read: (value: Json) => Json = (value) => value, note?:
 }
 
 /**
- * Handles a kubeadm field that pulumi-kubeadm always sets to `fixed`. Any other value is reported as not converted,
- * unless it is an equivalent listed in `spellings`.
+ * Handles a kubeadm field for which pulumi-kubeadm supports only one value. Any other value is reported as not
+ * converted. `spellings` lists other ways to write the supported value.
  */
 function always(fixed: string | number | boolean, ...spellings: readonly string[]): Mapping {
     return (value) =>
@@ -113,8 +113,8 @@ const cluster: Mappings = {
 };
 
 /**
- * How to convert the fields of an InitConfiguration or JoinConfiguration. Node-specific settings go to the machine
- * named `node`.
+ * How to convert the fields of an InitConfiguration or JoinConfiguration. Node-specific settings go under the stack
+ * config key `nodes.<node>`.
  */
 function registration(role: "controlPlane" | "worker", node: string): Mappings {
     const forRole = `will apply to all ${role === "worker" ? "nodes of the default worker pool" : "control planes"}`;

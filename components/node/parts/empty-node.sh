@@ -8,7 +8,7 @@ drain_node() {
   phase "draining the node"
   mark_drained "$1" || fail "$NODE could not be marked as drained" "the API server does not answer" "see the API server's log"
   wait_for "$drain_limit_seconds" "the pods of $NODE to be evicted" drain && return
-  # uncordon_node calls `phase`. Run it in a subshell, so that the error below is reported under "draining the node".
+  # The subshell keeps uncordon_node from changing the phase name, which explain_drain's error message includes.
   (uncordon_node) || echo "$NODE: could not be uncordoned" >&2
   explain_drain
 }
