@@ -104,7 +104,7 @@ function adviceOf({ diagnostics }: ClusterPreview, cluster: string | undefined):
     );
 }
 
-/** Warns if `pulumi up` would change resources that the review omits because `--cluster` limits it to one cluster. */
+/** Warns if `pulumi up` would also change resources outside the cluster selected by `--cluster`. */
 function omissionWarning({ components, otherSteps }: SplitPreview, only: string): string[] {
     const omitted = [
         ...components

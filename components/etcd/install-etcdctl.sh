@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs etcdctl on the machine from which external etcd members are added and removed.
+# Installs etcdctl on the admin machine, so that scripts there can add and remove external etcd members.
 
 main() {
   one_at_a_time

@@ -63,16 +63,16 @@ prepare_kernel() {
   systemctl mask --quiet swap.target
 }
 
-# For graceful node shutdown, the kubelet raises logind's InhibitDelayMaxSec in a drop-in file. The drop-in of the
-# unattended-upgrades package sorts later and would reset it to 30 s. This function masks that drop-in, and sets the 30
-# s in a file that sorts before the kubelet's.
+# Lets the kubelet raise logind's InhibitDelayMaxSec for graceful node shutdown. The unattended-upgrades package has a
+# 30 s drop-in that would override the kubelet's drop-in. So mask the package's file, and move its setting to a file
+# with lower precedence.
 order_shutdown_delays() {
   write_file /etc/systemd/logind.conf.d/50-pulumi-kubeadm.conf 0644 $'[Login]\nInhibitDelayMaxSec=30' || true
   write_file /etc/systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf 0644 "# 50-pulumi-kubeadm.conf" || true
 }
 
-# Prints the sysctls for Kubernetes. Conntrack entries of unanswered connections (syn_sent) expire after 5 s instead of
-# 120 s. Until such an entry expires, it sends new connections from the same source port to the same dead pod.
+# Prints the sysctls for Kubernetes. The syn_sent timeout is 5 s instead of 120 s, so that conntrack quickly forgets an
+# attempt to connect to a dead pod. Until then, new connections from the same source port also go to that pod.
 kernel_settings() {
   cat <<'SETTINGS'
 net.bridge.bridge-nf-call-iptables = 1

@@ -104,8 +104,8 @@ export class Generation {
     }
 
     /**
-     * Returns `secret` after checking that it has not changed, so that an accidentally regenerated key never reaches a
-     * machine. The check uses the fingerprint of `covered`: the public key of a key pair, or else the secret itself.
+     * Keeps an accidentally regenerated key from reaching a machine. Returns `secret` only if the fingerprint of
+     * `covered` is unchanged. For a key pair, pass the public key as `covered` and the private key as `secret`.
      */
     private verified(key: string, covered: pulumi.Output<string>, secret = covered): pulumi.Output<string> {
         const name = versioned(key, this.args.version);

@@ -59,9 +59,9 @@ export interface SelfJoiningPool {
 
 /** What the stack remembers about its machines from one `pulumi up` to the next. */
 export interface MachineRecords {
-    /** On platform `local`: each `workerPools` node's IP address, as an offset in the subnet (40 for 172.30.0.40). */
+    /** On platform `local`: the IP addresses of worker pool nodes, as offsets in the subnet (40 for 172.30.0.40). */
     readonly hosts: Readonly<Record<string, number>>;
-    /** How many times the user has replaced each machine with the config key `replace`. A missing entry means 0. */
+    /** Each machine's replacement counter, from the config key `replace`. A missing entry means 0. */
     readonly generations: Readonly<Record<string, number>>;
     /**
      * On platform `hosts`: each machine's id. It consists of the `address`, `hostKey` and `identity` settings that the
@@ -87,8 +87,8 @@ export interface Platform {
     /** Machines that run HAProxy; empty if the platform has its own load balancer or needs none. */
     readonly loadBalancers: readonly Machine[];
     /**
-     * Called with the resources that install HAProxy. The platform makes `load-balancer` depend on the HAProxy of
-     * `load-balancer-2`, if there is one, so that Pulumi does not replace both machines at once.
+     * Keeps Pulumi from replacing both load balancers at once. Call it with the resources that install HAProxy.
+     * The machine `load-balancer` then waits until HAProxy is installed on `load-balancer-2`.
      */
     readonly whenBalancing?: (balancers: readonly pulumi.Resource[]) => void;
     readonly endpoint: pulumi.Output<Endpoint>;
@@ -109,7 +109,7 @@ export interface Platform {
     readonly apiServerExtraArgs: Readonly<Record<string, string>>;
     /** The SSH private key for all machines, in OpenSSH format. Secret. */
     readonly loginKey: pulumi.Output<string>;
-    /** The SSH private key for an existing bastion that the user provides, used there instead of `loginKey`. Secret. */
+    /** The SSH private key for the user's own bastion, if any. All other machines use `loginKey`. Secret. */
     readonly adminKey?: pulumi.Output<string>;
     /** The host keys of all machines, as lines of a known_hosts file. */
     readonly knownHosts: pulumi.Output<string>;

@@ -39,7 +39,7 @@ export interface ManifestRelease extends Common {
     readonly retainedKinds?: readonly string[];
     /** Skip this addon instead of failing if one of its objects already exists and was installed by someone else. */
     readonly yieldsToOthers?: true;
-    /** The addon's IngressClass or StorageClass. It becomes the default on installation if the cluster has none. */
+    /** The IngressClass or StorageClass to make the default on first installation. An existing default is kept. */
     readonly defaultClass?: DefaultClass;
 }
 
@@ -47,8 +47,8 @@ export interface DefaultClass {
     readonly kind: "IngressClass" | "StorageClass";
     readonly name: string;
     /**
-     * Changes to the addon's objects that apply only if this class is not the only one of its `kind` in the cluster.
-     * For example, Traefik is then restricted to its own IngressClass.
+     * Overrides to apply if the cluster has another class of the same kind. For example, if a second IngressClass
+     * exists, Traefik is restricted to its own class.
      */
     readonly besideOthers?: readonly Override[];
 }
@@ -71,8 +71,8 @@ export const builtIn = {
 } as const;
 
 /**
- * The metadata key that names the addon that owns an object. Objects from manifests have it as an annotation. Helm
- * releases and `ReleaseRecord` ConfigMaps have it as a label.
+ * Marks an object as owned by an addon. The value is the addon's name. This key is an annotation on objects from
+ * manifests, and a label on Helm releases and `ReleaseRecord` ConfigMaps.
  */
 export const ownerKey = "pulumi-kubeadm/addon";
 export const fieldManager = "pulumi-kubeadm-addon";

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Installs the binaries of an etcd release.
 
-# install_etcd_programs NAME...: installs the named binaries (etcd, etcdctl, etcdutl) that are not at the configured
-# release yet.
+# install_etcd_programs NAME...: installs the named binaries (etcd, etcdctl, etcdutl). Skips a binary if the configured
+# version is already installed.
 install_etcd_programs() {
   local wanted name folder=/usr/local/lib/pulumi-kubeadm/etcd-release.new missing=()
   wanted=$(download etcd)

@@ -11,8 +11,8 @@ export interface SshKey {
 }
 
 /**
- * Derives a machine's Ed25519 host key from a secret, in the format of OpenSSH's PROTOCOL.key. Never change the
- * derivation: running machines have these keys.
+ * Derives a machine's Ed25519 host key from a secret. The key is returned in OpenSSH's format (see PROTOCOL.key).
+ * Never change the derivation: running machines have these keys.
  */
 export function deriveHostKey(secret: string, machine: string): SshKey {
     const seed = Buffer.from(hkdfSync("sha256", secret, machine, "host key", 32));
