@@ -12,8 +12,9 @@ export const observedNote: Finding = {
 const changesNodes = /npm (start|run repair|run reboot)|\breplac|member remove|delete node/;
 
 /**
- * Rewrites a health check finding for `adoption: observe`, in which pulumi-kubeadm must not change any node. Drops the
- * automatic fixes. Advice that would change a node, and all advice after it, becomes "fix this by hand".
+ * Adapts a health finding to `adoption: observe`, which forbids changing nodes. Drops the automatic fixes, and cuts the
+ * advice at the first step that would change a node.
+ * Example: "read the log; npm run repair; check again" becomes "read the log; fix this by hand".
  */
 export function withManualAdvice({ severity, section, subject, what, repair }: Finding): Finding {
     const clauses = repair.split("; ");

@@ -32,7 +32,7 @@ export function makePrivateFolder(folder: string): void {
     chmodSync(folder, 0o700);
 }
 
-/** Replaces a file atomically, since another process may be using it. By default, only its owner can read it. */
+/** Replaces a file atomically, so that other processes never read a half-written file. */
 export function replaceFile(file: string, content: string, mode = 0o600): void {
     const temporary = `${file}.${process.pid}`;
     writeFileSync(temporary, content, { mode, flush: true });

@@ -19,8 +19,8 @@ const gatewayGroup = "gateway.networking.k8s.io";
 
 /** Traefik, exposed on fixed NodePorts. ADR 35 explains why it runs as a Deployment and does not use the Helm chart. */
 export function traefikRelease(args: TraefikArgs): ManifestRelease {
-    // These flags limit Traefik to its own IngressClass. They are used if Traefik is not the only ingress controller,
-    // because by default it would also take over Ingresses that have no class.
+    // If the cluster has another ingress controller, these flags limit Traefik to its own IngressClass.
+    // By default, Traefik also serves Ingresses that have no class.
     const ownClassOnly = traefikFlags({
         ...args,
         flags: { "providers.kubernetesIngress.ingressClass": traefikClass, ...args.flags },

@@ -29,9 +29,9 @@ refuse_downgrade() {
     "set kubernetesVersion to $newest, and run \`pulumi up\` again to finish the upgrade"
 }
 
-# Whether all kubelets and API servers run KUBERNETES_VERSION or older. Ignores the nodes of autoscaling pools, which
-# keep their newer version when an older etcd snapshot is restored. This cannot hide a half-finished upgrade, because
-# those nodes are upgraded last.
+# Whether all kubelets and API servers run KUBERNETES_VERSION or older.
+# Autoscaled nodes are ignored, because they keep their newer version when an older etcd snapshot is restored.
+# A half-finished upgrade is still detected, because the other nodes are upgraded first.
 nothing_is_newer() {
   local kubelets servers
   kubelets=$(kubectl get nodes --selector '!pulumi-kubeadm/pool' \
@@ -56,7 +56,7 @@ list_newer_versions() {
   return "$seen"
 }
 
-# Prints the newest version on stdin. Replaces "-" with "~" while sorting, so that 1.37.0-rc.1 comes before 1.37.0.
+# Reads versions from stdin and prints the newest. Replacing "-" with "~" makes 1.37.0-rc.1 sort before 1.37.0.
 newest_version() {
   tr - '~' | sort --version-sort | tail -n 1 | tr '~' -
 }

@@ -50,8 +50,8 @@ export async function listInS3({ cluster: { bucket } }: Snapshots): Promise<Entr
 }
 
 /**
- * Finds the newest snapshot by the timestamp in its file name. If that snapshot is stored in several places, returns
- * the first one in `entries`, where local files come first.
+ * Finds the newest snapshot by the timestamp in its file name. Among copies of the same snapshot, the first entry wins.
+ * Callers list local files first.
  */
 export function newestOf(entries: readonly Entry[]): string | undefined {
     return entries

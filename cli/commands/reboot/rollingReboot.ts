@@ -60,8 +60,8 @@ export async function rollingReboot(cluster: Rebootable, named: readonly string[
 }
 
 /**
- * Waits for the machine to return, uncordons it, then waits for a healthy cluster. Uncordoning comes first because the
- * DNS pods may have no other node to run on.
+ * Waits for the machine to return, uncordons it, then waits for a healthy cluster. The health check must come last,
+ * because the DNS pods may have no other node to run on.
  */
 async function waitAndUncordon(cluster: Rebootable, machine: DescribedMachine, mustBeRebooted: boolean): Promise<void> {
     await cluster.waitFor(`${machine.name} to finish rebooting`, async () => {

@@ -42,8 +42,8 @@ export function foreignObjects(
 }
 
 function hasOtherManager({ kind, metadata: { managedFields = [] } }: KubernetesObject): boolean {
-    // True only for a CRD whose `versions` another field manager has written: another tool now installs that CRD. Other
-    // writes prove nothing, because controllers routinely update PVCs or a CRD's `conversion`.
+    // Detects that another tool has taken over a CRD: a different field manager has written `spec.versions`.
+    // Other fields and kinds are ignored, because controllers routinely write to them (a CRD's `conversion`, PVCs).
     return (
         kind === crdKind &&
         managedFields.some(
@@ -53,7 +53,11 @@ function hasOtherManager({ kind, metadata: { managedFields = [] } }: KubernetesO
     );
 }
 
-/** The live CRDs that another tool has upgraded, and the Gateway API CRDs that are newer than those in `wanted`. */
+/**
+ * Finds the live CRDs that applying a release could downgrade:
+ * - CRDs that another tool has upgraded
+ * - Gateway API CRDs that are newer than the release's copies
+ */
 export function upgradedCrds(
     live: readonly KubernetesObject[],
     wanted: readonly KubernetesObject[],

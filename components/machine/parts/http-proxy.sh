@@ -7,7 +7,8 @@ through_proxy() {
   http_proxy=$PROXY_URL https_proxy=$PROXY_URL no_proxy=$PROXY_EXCEPTIONS command "$@"
 }
 
-# Wrap only installed commands: a wrapper function would hide a missing command from the preflight checks.
+# Define each wrapper only if the real command exists. Otherwise the preflight checks would find the wrapper and
+# conclude that the command is installed.
 if command -v curl >/dev/null; then
   curl() { through_proxy curl "$@"; }
 fi

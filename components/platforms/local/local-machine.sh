@@ -82,8 +82,9 @@ create_container() {
     "$IMAGE" >/dev/null
 }
 
-# Prints a script that installs the SSH keys in the container. The script writes the host key last, because the
-# entrypoint waits for that file. It then waits for sshd, because SSH connections through a bastion are not retried.
+# Prints a script that installs the SSH keys in the container.
+# The host key is written last, because the container's entrypoint continues as soon as that key exists.
+# The script ends by waiting for sshd, because SSH connections through a bastion are not retried.
 keys_script() {
   cat <<SCRIPT
 set -e
