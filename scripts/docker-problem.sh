@@ -4,7 +4,8 @@
 readonly engine="Docker Engine on this computer: https://docs.docker.com/engine/install"
 readonly unreachable="whose containers are unreachable at their IP addresses"
 
-# Prints why Docker cannot run a local cluster. Prints nothing if it can, or if ensure_docker can install or start it.
+# Prints the problem, if any, that keeps Docker from running a local cluster.
+# A missing or stopped Docker is not reported if ensure_docker can install or start Docker.
 docker_problem() {
   local info user
   user=$(id --user --name)

@@ -5,9 +5,9 @@
 source "$(dirname "${BASH_SOURCE[0]}")/cache.sh"
 MIRROR=$CACHE/mirror
 
-# mirror_is_complete VERSION ARCH ORIGIN: whether the mirror has all files for a Kubernetes version, and got them from
-# the official sites or from ORIGIN (such as another mirror's URL). If VERSION is `shared`, checks the files that all
-# Kubernetes versions use.
+# mirror_is_complete VERSION ARCH ORIGIN: whether the mirror has all files for a Kubernetes version.
+# The files count only if they came from the official sites or from ORIGIN, such as another mirror's URL.
+# Pass `shared` as VERSION to check the files that all Kubernetes versions use.
 mirror_is_complete() {
   local origin
   origin=$(cat "$MIRROR/.complete/$1-$2" 2>/dev/null) || return 1

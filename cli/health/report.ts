@@ -126,7 +126,7 @@ export interface MachineReport extends SystemReport {
     readonly backends: readonly Backend[];
     /** Whether the machine currently holds the API server's virtual IP; undefined if it is not set up to hold it. */
     readonly hasVirtualAddress: boolean | undefined;
-    /** How many files have a checksum that `pulumi up` saved to detect manual edits; undefined if it saved none. */
+    /** The number of files checked for manual edits; undefined if `pulumi up` saved no checksums on the machine. */
     readonly recordedFiles: number | undefined;
     readonly changedFiles: readonly ChangedFile[];
     /** Checks that could not be run on the machine, with their errors. */

@@ -9,8 +9,8 @@ import { runScript } from "./script";
 import type { Source } from "./source";
 
 /**
- * Builds the Gateway API conformance suite, since upstream publishes no binary, and returns its folder. In offline mode
- * or on platform `local`, the folder also contains the image of the backend that the tests deploy.
+ * Builds the Gateway API conformance suite, because upstream publishes no binary. Returns the output folder.
+ * In offline mode or on platform `local`, the folder also contains the container image of the tests' backend.
  */
 export async function gatewaySuite({ mode }: Source, platform: string): Promise<string> {
     if (!isOnPath("go")) {

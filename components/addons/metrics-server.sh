@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Deploys metrics-server, registers its APIService, or removes both, depending on $DO.
-# If a Service other than $SERVICE already serves the metrics API, the script only deletes the objects in $MANIFEST.
+# If another installation already serves the metrics API, the script ignores $DO and removes our metrics-server.
 : "${DO:?}" "${MANIFEST:?}" "${API:?}" "${SERVICE:?}"
 
 metrics_limit_seconds=300

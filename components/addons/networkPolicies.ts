@@ -9,8 +9,8 @@ const labels = { "k8s-app": name };
 const rbac = "rbac.authorization.k8s.io";
 
 /**
- * The manifest for kube-network-policies: upstream's install.yaml with fewer permissions, and with a sidecar that
- * watches its nftables rules.
+ * The manifest for kube-network-policies. Compared with upstream's install.yaml, it grants fewer permissions and adds a
+ * sidecar that detects lost nftables rules.
  */
 export function networkPoliciesManifest(): string {
     return multiDocument(...[serviceAccount, clusterRole, clusterRoleBinding, daemonSet].map(yamlDocument));
@@ -49,8 +49,8 @@ const enforcer = {
     volumeMounts: [{ name: "nri", mountPath: "/var/run/nri" }],
 };
 
-// A sidecar script that restarts kube-network-policies if a firewall reload has flushed its nftables rules. Without a
-// restart, it takes up to an hour to rewrite them. The sidecar runs in flannel's image, which provides a shell.
+// This sidecar script restarts kube-network-policies when a firewall reload has flushed the nftables rules. Otherwise
+// the rules could stay missing for up to an hour. The sidecar runs in flannel's image, which provides a shell.
 const watch = `while sleep 5; do
   if nft list table inet kube-network-policies >/dev/null 2>&1; then
     seen=yes

@@ -9,10 +9,11 @@ import { gatewayApiRelease, localPathRelease, metallbRelease } from "../addons/u
 import type { PhaseArgs } from "./clusterArgs";
 
 /**
- * Declares the optional addons, which are installed after all nodes (`members`) have joined. The user's charts and
- * manifests are installed one after another. By default they wait for no built-in addon except gateway-api, because the
- * built-in addons may need one of them, such as a CNI chart.
- * The built-in addons do not wait for them either, because a chart may need a local-path volume.
+ * Declares the optional addons, which are installed after all nodes have joined. Two groups install in parallel:
+ * - The built-in addons.
+ * - The user's charts and manifests, one at a time, starting after the built-in addon gateway-api.
+ * Installing either group first could deadlock: a built-in addon may need the user's CNI chart, and a user's chart may
+ * need the built-in local-path storage.
  */
 export function optionalAddons(args: PhaseArgs, members: readonly pulumi.Resource[]): void {
     const { config, context, userReleases = [], existingResources, prefix = "" } = args;

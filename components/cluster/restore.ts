@@ -20,9 +20,10 @@ export function clusterDataMarker(
 /**
  * A marker resource that makes Pulumi skip draining and removing the old nodes during an etcd restore. The old cluster
  * is being discarded, and the machine that would run `kubectl drain` may be gone. It works as follows:
- * 1. The restore replaces `data` (see `clusterDataMarker`), so Pulumi deletes this marker before any machine.
- * 2. The node removal scripts have `deletedWith` set to this marker, so Pulumi does not run them.
- * 3. Pulumi recreates the marker after it has created `machines`.
+ * 1. A restore replaces the `clusterDataMarker` resource, whose value is an input of the removal marker.
+ * 2. Pulumi therefore deletes the removal marker, before deleting any machine.
+ * 3. Pulumi skips the node removal scripts, because their `deletedWith` option names the removal marker.
+ * 4. Pulumi recreates the removal marker once the resources listed in `machines` exist.
  */
 export function removalMarker(
     name: string,

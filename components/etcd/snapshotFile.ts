@@ -19,7 +19,7 @@ export const noSnapshot: Snapshot = { file: "", checksum: "", problems: [] };
 
 /** The size in bytes of the hash that etcd appends to the database. */
 const hashSize = 32;
-/** An etcd database's size is a multiple of `pageUnit`, and is at least two pages. */
+/** An etcd database's size is a multiple of 512 bytes. The minimum size is two pages of 4096 bytes. */
 const pageUnit = 512;
 const smallest = 2 * 4096;
 /** The magic number of a bbolt database, which follows the header of the first page. */

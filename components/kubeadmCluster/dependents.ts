@@ -13,9 +13,9 @@ export function secretDependingOnlyOn(anchor: pulumi.Resource, value: pulumi.Out
 }
 
 /**
- * Turns off `deleteBeforeReplace` for `RemoteScript` resources. Needed for stacks deployed by older pulumi-kubeadm
- * releases, where the user's resources depend on these scripts. Pulumi would delete those dependents too when it
- * replaces a script.
+ * Keeps Pulumi from deleting the user's resources when a `RemoteScript` reruns. In stacks deployed by older
+ * pulumi-kubeadm releases, the user's resources depend on the scripts. With `deleteBeforeReplace` on, replacing a
+ * script would also delete the user's resources.
  */
 export const rerunWithoutDeleting: pulumi.ResourceTransformation = ({ resource, props, opts }) =>
     resource instanceof RemoteScript && opts.replaceOnChanges?.includes("stdin") === true

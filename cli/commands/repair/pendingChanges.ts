@@ -27,7 +27,7 @@ export function pendingChanges({ steps, plan }: Preview): string[] {
 }
 
 /**
- * Matches the Commands whose scripts a repair may rerun, which it does by having Pulumi replace them. Other Commands
- * are not safe to replace, because their delete script could remove a node.
+ * Matches the Commands that a repair may rerun. Pulumi reruns a Command by replacing it. Other Commands are not safe to
+ * replace, because their delete script could remove a node.
  */
 const rerunnable = /-(prepare|settle|membership|rollout|haproxy|address|declare|dns|apply|start|serve|install)$/;

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Reserves an unused machine for this cluster, by writing the cluster's name and id to the file $machine_of.
-# When Pulumi deletes the resource, removes what pulumi-kubeadm installed on the machine.
+# With the argument `delete`, the script removes what pulumi-kubeadm installed on the machine.
 : "${CLUSTER:?}" "${IDENTITY:?}" "${NAME_CHECK:?}" "${kubelet_settings:?}" "${records:?}" "${haproxy_ca:?}" "${machine_of:?}"
 
 main() {
@@ -77,8 +77,8 @@ is_ours() {
   [[ $claimed_by == "$CLUSTER" && $claimed_for == "$NODE" ]]
 }
 
-# Whether an interrupted `pulumi up` reserved this machine without recording that in the Pulumi state. The file
-# $machine_of then has this cluster's name but another cluster id, and nothing is installed. It is safe to overwrite.
+# Whether the file $machine_of is a leftover of an interrupted `pulumi up`, and so is safe to overwrite.
+# The signs: the file has this cluster's name but a different cluster id, and nothing is installed on the machine.
 is_orphaned_claim() {
   local record
   [[ ${claimed_by% *} == "${CLUSTER% *}" && $claimed_by != "$CLUSTER" && ! -e $haproxy_ca ]] || return 1
