@@ -37,8 +37,8 @@ function entriesOf(file: string): Entry[] {
                 const parents = path.filter(isPair).map((parent) => String(parent.key));
                 const { line } = lineCounter.linePos((isScalar(key) ? key.range?.[0] : undefined) ?? 0);
                 entries.push({ key: String(key), line, parents, isInFirstDocument: index === 0 });
-                // Do not look inside YAML anchors, merge keys (`<<`) or `environment:` (Pulumi ESC). Config keys may
-                // appear there without being misplaced.
+                // Config keys are allowed inside YAML anchors, merge keys (`<<`) and `environment:` (Pulumi ESC), so
+                // skip those blocks.
                 const isAnchored = isMap(value) && value.anchor !== undefined && String(key) !== "config";
                 return isAnchored || ["<<", "environment"].includes(String(key)) ? visit.SKIP : undefined;
             },

@@ -38,8 +38,8 @@ function listItem(happening: Happening): string {
 }
 
 /**
- * Formats errors as paragraphs, and their indented lines as list items. A code block would not wrap long lines, and so
- * would hide the remedy at the end of each error.
+ * Formats error messages as Markdown. Indented lines become list items, and other lines become paragraphs.
+ * A code block is unsuitable: long lines would not wrap, which would hide the advice at the end of each message.
  */
 function errorBlocks(lines: readonly string[]): string[] {
     const blocks: string[] = [];

@@ -8,8 +8,8 @@ import type { Json } from "../../config/values/readers";
 const oneNodeAtATime = { rollingUpdate: { maxUnavailable: 1 } };
 
 /**
- * Taints of a new node, which cilium-operator must tolerate. No node becomes Ready until the operator runs, and the
- * cloud controller manager may not be running yet either.
+ * Taints that cilium-operator must tolerate to start in a new cluster. Nodes stay `not-ready` until the operator runs,
+ * and `uninitialized` until the cloud controller manager runs.
  */
 const newNodeTaints = ["node.kubernetes.io/not-ready", "node.cloudprovider.kubernetes.io/uninitialized"];
 

@@ -35,8 +35,8 @@ export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved:
 }
 
 /**
- * Validates the settings `pki` and `keyAlgorithm`, and returns the errors. If the keys already exist, the settings must
- * match them. If this update creates the keys, `pki` must be valid for new keys.
+ * Returns the errors in the settings `pki` and `keyAlgorithm`. If the cluster's keys already exist, both settings must
+ * match those keys. Otherwise, `pki` must not reuse an old key, and its certificates must be valid now.
  */
 export function keySourceRules(config: KeyConfig, saved: SavedKeys, { record }: KeyPlan, now: Date): string[] {
     const { version } = record?.to ?? neverRotated;

@@ -23,8 +23,8 @@ export async function rotationWarnings(
 }
 
 /**
- * Warns about pods and token Secrets that may still depend on the old keys: those created before the previous rotation
- * phase updated the CA bundle. `output` is the stdout of read-key-users.sh.
+ * Warns about pods and token Secrets that may still use the old keys, because they are older than the current CA
+ * bundle. `output` is the stdout of read-key-users.sh.
  */
 export function oldKeyUsers(phase: "sign" | "finish", output: string): string[] {
     const published = /^published (\S+)$/m.exec(output)?.[1];

@@ -45,8 +45,8 @@ function identityOf({ metadata: { namespace = "", name } }: KubernetesObject): s
 async function ensureNamespaces(grants: readonly Grant[], client: AdminClient): Promise<void> {
     const names = [...new Set(grants.flatMap(({ namespaces = [] }) => namespaces))];
     if (names.length > 0) {
-        // Use a different field manager than the addons do. These Namespaces have no labels, so under the same manager,
-        // server-side apply would remove the labels that an addon has set.
+        // A separate field manager preserves the labels that addons set on these Namespaces. With the addons' field
+        // manager, server-side apply would remove those labels, because the manifests below omit them.
         await client.kubectl(
             ["apply", "--server-side", "--field-manager", "pulumi-kubeadm-kubeconfigs", "--validate=false"],
             names.map((name) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } })),

@@ -73,8 +73,8 @@ export interface EtcdArgs {
     /** Whether an earlier `pulumi up` has finished creating this etcd cluster. */
     readonly exists: boolean;
     /**
-     * A marker resource that is deleted when a snapshot is restored. The scripts that remove etcd members set
-     * `deletedWith` to it, so that Pulumi does not run them against the etcd cluster that is being discarded.
+     * Makes Pulumi skip the removal of etcd members during a snapshot restore, which discards the old etcd cluster. The
+     * restore deletes this marker, and each member's join resource has `deletedWith: removalMarker`.
      */
     readonly removalMarker: pulumi.Resource;
     /** The name of the Pulumi resource that copies the snapshot to the machine during a restore. */

@@ -17,8 +17,8 @@ export interface LocalScriptArgs {
      */
     readonly onUpdate?: "run";
     /**
-     * If true, changes to `script` and `values` are saved in the Pulumi state, so that a later delete uses them. The
-     * update that saves them does not run the script, and leaves the `stdout` output empty. @default false
+     * If true, deleting the resource uses the latest `script` and `values` instead of the original ones. Changing
+     * either input then clears `stdout`, but does not run the script. @default false
      */
     readonly deletesWithLatest?: boolean;
     /**
@@ -47,8 +47,8 @@ export class LocalScript extends local.Command {
             },
             pulumi.mergeOptions(opts, {
                 deleteBeforeReplace: args.surges !== true,
-                // By default, ignore changes to the script and its values. They would run the no-op `update` command,
-                // whose empty output would overwrite `stdout`. A replacement still uses the latest inputs.
+                // Preserve `stdout` by ignoring changes to the script and its values. Otherwise Pulumi would run the
+                // no-op `update` command and save its empty output. A replacement still uses the latest inputs.
                 ignoreChanges:
                     args.deletesWithLatest === true || args.onUpdate === "run"
                         ? []

@@ -52,9 +52,8 @@ export class Worker {
             {
                 server: runtime.server,
                 triggers: [machine.identity],
-                // Rerun prepare.sh after a failed `pulumi up`, so that the join is retried with the current settings.
-                // For a new machine, `since` is the start time of the current update. It stops changing once an update
-                // succeeds.
+                // Rerun prepare.sh after a failed `pulumi up`, so that the join is retried with the current settings. A
+                // new machine gets a new `admission.since` timestamp on every `pulumi up` until one run succeeds.
                 stdin: admission.since,
                 reads: [this.identity, machine.connection, machine.address, context.endpoint],
                 run: (signal) => runtime.slots(() => this.prepare(signal)).then(() => ""),

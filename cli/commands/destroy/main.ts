@@ -145,9 +145,9 @@ async function destroyResources(stack: Stack, summary: StackSummary, { yes }: De
 }
 
 /**
- * Removes containers and networks that an interrupted `pulumi up` created but never saved in the Pulumi state. They are
- * found by cluster name, and another git checkout may run a cluster of the same name. So call this only if this
- * checkout has the folder `.state/STACK`.
+ * Removes containers and networks that an interrupted `pulumi up` created but never saved in the Pulumi state.
+ * The caller must check that `.state/STACK` exists. Without that folder, containers with this cluster's name may belong
+ * to another git checkout.
  */
 async function removeUnrecordedContainers(stack: Stack, { platform, clusterName }: StackSummary): Promise<void> {
     if (platform !== "local" || !(await isDockerRunning())) {

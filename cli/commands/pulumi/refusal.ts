@@ -1,6 +1,6 @@
 /**
- * Returns an error message if the `pulumi` arguments contain `--stack` or `stack rename`. Renaming is allowed if
- * `stackName` is undefined, which means that the stack belongs to a Pulumi program that the user wrote.
+ * Returns an error message if the `pulumi` arguments contain `--stack` or `stack rename`.
+ * A stack of the user's own Pulumi program may be renamed. For such a stack, pass undefined as `stackName`.
  */
 export function refusalOf(args: readonly string[], stackName: string | undefined): string | undefined {
     const own = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;

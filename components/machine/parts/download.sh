@@ -5,8 +5,7 @@
 
 fetched=/var/cache/pulumi-kubeadm
 
-# download NAME: looks up NAME in DOWNLOADS and prints its URL path for this machine's architecture. It downloads
-# nothing.
+# download NAME: only prints the path that DOWNLOADS lists for NAME and this machine's architecture.
 download() {
   printf '%s\n' "${DOWNLOADS[@]}" | awk -v name="$1" -v machine="$(architecture)" '$1 == name && $2 == machine {print $3}'
 }
@@ -83,8 +82,8 @@ claim() {
   done
 }
 
-# place NAME FILE: installs the binary NAME at the path FILE. If MIRROR_STAYS is true, the mirror is a folder that stays
-# on this machine, so FILE is a symlink instead of a copy.
+# place NAME FILE: installs the binary NAME as FILE. FILE is a symlink into the mirror if MIRROR_STAYS is true, and a
+# copy otherwise.
 place() {
   local file
   file=$(get "$1")

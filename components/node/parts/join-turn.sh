@@ -14,8 +14,8 @@ wait_for_turn() {
       "run \`pulumi up\` again; if the machine no longer exists, remove it from the configuration or replace it"
 }
 
-# Takes the lock that the control planes share, unless another one is joining. In that case, sleeps and returns 1. The
-# sleep spaces out the caller's retries, which would otherwise slow down that join.
+# Takes the shared lock if no other control plane is joining. Otherwise sleeps and returns 1. Without the sleep, rapid
+# retries would slow down the join in progress.
 try_lock_for_join() {
   lock_if no_other_join_is_running && return
   sleep 1

@@ -190,8 +190,8 @@ function need(module: string, type: string, example: string, actions: string): P
 }
 
 /**
- * An action that the caller is known to have permission for. If the IAM policy simulator denies even this one, its
- * results are ignored.
+ * Used to test the IAM policy simulator. The caller is known to have this permission, so a denial means that the
+ * simulator is unreliable.
  */
 const knownAllowedAction = "ec2:DescribeAvailabilityZones";
 
@@ -234,8 +234,8 @@ export async function simulatePermissions(config: ClusterConfig): Promise<Permis
                 );
                 const results = await denied(permissions.actions, [`arn:${partition}:${resource}`]);
                 const actions = results.map(({ actionName }) => actionName);
-                // An action may have been denied only because the simulator lacks the value of a condition key. It
-                // reports such keys only if no resource ARN is given, so simulate again without one.
+                // Find denials that may be false because the simulator lacks a condition key's value. This takes a
+                // second request: the simulator lists missing keys only for requests without a resource ARN.
                 const unsure = actions.length === 0 ? [] : await denied(actions);
                 const unclear = unsure.filter(({ missingContextKeys }) => missingContextKeys.length > 0);
                 return { permissions, actions, unclear };
