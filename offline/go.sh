@@ -60,7 +60,9 @@ patched_source() {
     echo "-modfile=$1/go.mod"
 }
 
-# show_packages TITLE TASK PACKAGES: passes Go's output through, and reports how many of the packages are compiled.
+# show_packages TITLE TASK PACKAGES: reports build progress, such as "TITLE (12 of 300 packages)".
+# Reads the output of `go build -v` from stdin and prints it unchanged.
+# TASK is the task name to pass to `progress`. PACKAGES lists the packages to compile, one per line.
 show_packages() {
   local line count compiled=0
   count=$(wc --lines <<<"$3")

@@ -146,7 +146,7 @@ function isOpen(props: Readonly<Record<string, unknown>>, port: number): boolean
     return protocol === "-1" || (typeof from === "number" && typeof to === "number" && from <= port && port <= to);
 }
 
-/** Whether the API server has none of these flags. False for a resource that holds no API server settings. */
+/** Whether the resource configures an API server and omits all of the named flags. */
 function lacksFlag(resource: Resource, ...names: readonly string[]): boolean {
     return apiServerOf(resource)?.flags.some((flag) => names.includes(flag)) === false;
 }

@@ -63,8 +63,8 @@ get_addons() {
   done
 }
 
-# is_current KIND PATH SHA256: whether the local mirror has an up-to-date copy of an addon's file or image. A copy that
-# offline/build-addon.sh built from source counts only if the mirror at BASE_URL lists the same checksum.
+# is_current KIND PATH SHA256: whether the local mirror has an up-to-date copy of an addon's file or image.
+# A copy built by offline/build-addon.sh is treated as outdated, unless the mirror at BASE_URL has an identical copy.
 is_current() {
   local path=$2 found
   [[ $1 != image ]] || path=images/$2.tar

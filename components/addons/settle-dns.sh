@@ -59,8 +59,8 @@ dns_is_ready() {
   [[ -z $pods || $'\n'$pods == *$'\nTrue '* ]] || ! echo "$pods"
 }
 
-# Reports why no CoreDNS pod is ready. It also lists unready kube-proxy and flannel pods, because CoreDNS needs both to
-# reach the API server's Service.
+# Reports why no CoreDNS pod is ready. The report includes unready kube-proxy and flannel pods, because CoreDNS cannot
+# reach the API server without them.
 explain_dns() {
   local seen=$LAST_SEEN broken
   # If the scheduler has marked the pods as unschedulable, print a warning and succeed. Every other case fails below,

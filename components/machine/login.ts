@@ -2,8 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import { type Connection, knownHost, loginOf } from "./machine";
 
 /**
- * The input variables that ssh.sh needs to reach a machine from the user's computer. `OVER` is the bastion. If
- * `LOGIN_KEY` is empty, ssh uses the user's SSH agent.
+ * The variables that ssh.sh needs to reach a machine from the user's computer. `OVER` and `OVER_KEY` hold the SSH login
+ * and private key for the bastion host, if there is one. If `LOGIN_KEY` is empty, ssh uses the user's SSH agent.
  */
 export function loginValues(connection: Connection): Readonly<Record<string, pulumi.Input<string>>> {
     const { proxy } = connection;

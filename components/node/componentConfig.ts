@@ -6,7 +6,7 @@ export type Settings = Readonly<Record<string, unknown>>;
 /** How kube-proxy forwards Service traffic. */
 export type ProxyMode = "nftables" | "iptables";
 
-/** The default kubelet settings. They require authorization, limit log sizes and enable seccomp by default. */
+/** The default kubelet settings: protect the kubelet's API, limit container log sizes and enable seccomp. */
 const kubeletDefaults: Settings = {
     authentication: { anonymous: { enabled: false }, webhook: { enabled: true } },
     authorization: { mode: "Webhook" },

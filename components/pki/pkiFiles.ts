@@ -22,8 +22,8 @@ const signerFile = "ca-signer.crt";
  * A kubeadm patch that points the controller manager's --cluster-signing-cert-file at ca-signer.crt, which holds only
  * the issuing CA's certificate. The flag accepts just one certificate, and during a key rotation ca.crt holds two.
  *
- * A patch is written to each node together with ca-signer.crt. If the flag were in the shared ClusterConfiguration
- * instead, a joining control plane could get the flag without the file.
+ * Do not move the flag to the shared ClusterConfiguration: a joining control plane could then get the flag without
+ * ca-signer.crt. This patch is safe, because each node receives the patch and the certificate together.
  */
 export const signerPatch: Readonly<Record<string, string>> = {
     "kube-controller-manager~signer+json.json": JSON.stringify([

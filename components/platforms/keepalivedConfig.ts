@@ -31,8 +31,8 @@ export function keepalivedConfig({
     // Without peers, list the virtual IP as a dummy peer. An empty list would switch keepalived to multicast, which
     // briefly drops the virtual IP.
     const others = peers.length === 0 ? [virtualAddress] : peers;
-    // An extra health check for clusters with ingress. It omits curl's --fail, so it passes whenever HAProxy responds.
-    // If all API servers are down, the virtual IP then still goes to a machine that can serve ingress traffic.
+    // Keeps ingress working when all API servers are down, by giving priority to machines on which HAProxy is running.
+    // This check omits curl's --fail, so even an HTTP error from HAProxy counts as success.
     const runs = `
 vrrp_script runs {
     script "/usr/bin/curl --noproxy * --silent --max-time 1 --output /dev/null ${health}"

@@ -15,7 +15,7 @@ export interface PushOptions {
     readonly authfile?: string | undefined;
 }
 
-/** Pushes an image to the path at which containerd looks for it in the mirror. */
+/** Pushes an image to the mirror registry, under the name that containerd will request. */
 export async function pushImage(
     image: NeededImage,
     registry: Registry,

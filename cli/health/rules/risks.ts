@@ -7,8 +7,8 @@ import type { Rule } from "./rule";
 
 const gibibyte = 1024 ** 3;
 /**
- * Thresholds for free disk space. A disk is reported when less than 20% is free, before the kubelet starts to evict
- * pods at 15%. If at least 10 GiB is still free, the severity is lowered to "note".
+ * Thresholds for reporting a disk before the kubelet starts to evict pods (at 15% free space). Less than 20% free space
+ * is reported as a problem, or only as information if at least 10 GiB is free.
  */
 const leastFree = { ratio: 0.2, bytes: 10 * gibibyte, inodeRatio: 0.1 };
 const skewSeconds = 5;

@@ -4,8 +4,8 @@
 : "${RELEASE:?}" "${NAMESPACE:?}" "${ARCHIVE?}" "${VALUES[@]:?}" "${FLAGS[@]:?}" "${KUBECONFIG_TEXT:?}"
 
 programs=/usr/local/lib/pulumi-kubeadm/helm-$RELEASE
-# Helm's home directory. It is on tmpfs because it holds the kubeconfig. Helm reads the kubeconfig more than once, so it
-# needs a real file.
+# Helm's home directory is on tmpfs, to keep the kubeconfig off the disk. The kubeconfig cannot be passed through a
+# pipe, because Helm reads it more than once.
 home=/run/pulumi-kubeadm-helm-$RELEASE
 
 main() {

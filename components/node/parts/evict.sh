@@ -25,8 +25,8 @@ remove_node() {
     drain_node leaving
     release_volumes
   fi
-  # Create a one-week join token, so that the machine can rejoin if this removal is interrupted and the user keeps the
-  # node. The description starts with "leaving", so that the token is not mistaken for a join in progress.
+  # Create a one-week join token, so that the machine can rejoin if the user abandons this removal halfway.
+  # The token's description must not be just the node name, or join-turn.sh would think that the node is joining.
   TOKEN_MINUTES=10080 mint_token "$TOKEN_ID" "$TOKEN_SECRET" "leaving $NODE"
   # Delete the Node before the etcd member, so that an interruption between the two can be repaired: join.sh rejoins a
   # machine only if its Node is missing.
@@ -98,8 +98,8 @@ available_nodes() {
     awk '$2 == "True" && $3 != "true" {print $1}'
 }
 
-# Whether etcd's quorum and enough API servers remain without this node. The desired number of control planes comes from
-# the ConfigMap that declare.sh writes.
+# Whether this node can be removed without losing etcd's quorum or leaving too few API servers. Both checks use the
+# configured number of control planes, which declare.sh stores in a ConfigMap.
 quorum_survives() {
   local declared
   declared=$(kubectl --namespace kube-system get configmap pulumi-kubeadm --output jsonpath='{.data.controlPlaneNodes}') || return 1
