@@ -29,8 +29,8 @@ function parseFile(file: string): Review | undefined {
 }
 
 /**
- * Lists how the current review differs from a saved one. Compares the text that the user sees first. If that is the
- * same, compares the Pulumi operations and the checksums of their inputs.
+ * Lists how the current review differs from a saved one. If both reviews display the same text, compares their Pulumi
+ * operations and input checksums instead.
  */
 export function differences(reviewed: Review, now: Review): string[] {
     const inText = changed(linesOf(reviewed), linesOf(now));
@@ -52,7 +52,7 @@ function linesOf({ refused, happens, documents }: Review): string[] {
     ];
 }
 
-/** Reports the machines whose resource inputs, such as a secret, have changed since the review was saved. */
+/** Detects resource inputs that changed after the review was saved, such as a secret. Names the affected machines. */
 function changedChecksums(reviewed: Review, now: Review): string[] {
     const steps = Object.entries(now.checksums).filter(([name, sum]) => (reviewed.checksums[name] ?? sum) !== sum);
     // The *-state-record and *-state-revision resources change whenever any other resource does, so list them only if

@@ -19,7 +19,7 @@ export interface CommandDefinition {
     readonly isHidden?: true;
     /** Declares the command's own options and arguments. */
     configure(command: Command): void;
-    /** Returns the exit code. Loads the implementation with `import()`, so that other commands start fast. */
+    /** Runs the command and returns its exit code. To keep CLI startup fast, `import()` the command's code in here. */
     run(stack: Stack, command: Command): Promise<number>;
 }
 

@@ -26,9 +26,9 @@ export interface DnsArgs {
 }
 
 /**
- * Adds a CoreDNS DaemonSet alongside kubeadm's CoreDNS Deployment, so that each node can answer its own DNS queries.
- * Then waits until each new or updated addon has a ready pod. Runs after all node changes, because an addon may be down
- * until the last node is updated.
+ * Finishes setting up DNS, and waits until CoreDNS and all new or updated addons have a ready pod. A CoreDNS DaemonSet
+ * is added alongside kubeadm's Deployment, so that each node can answer its own DNS queries.
+ * Runs after all node changes, because an addon may be down until the last node is updated.
  */
 export function settleDns(
     name: string,

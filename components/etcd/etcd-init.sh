@@ -29,8 +29,8 @@ main() {
   rm --force "$snapshot_file" "$begun_record"
 }
 
-# Restores the snapshot into /var/lib/etcd. Fails if that directory already has data, unless an interrupted restore
-# wrote it. Such data is safe to delete, because no client has used it yet.
+# Restores the snapshot into /var/lib/etcd. Data left by an interrupted restore is deleted, because no client has used
+# that data yet. Any other data in the directory is an error.
 restore_snapshot() {
   [[ ! -e /var/lib/etcd/member || -e $begun_record ]] ||
     fail "/var/lib/etcd already has data, and there is no record that this restore wrote it" \

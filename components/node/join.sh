@@ -6,7 +6,7 @@ main() {
   one_at_a_time
   start_log join
   # Bypass the HTTP proxy for cluster traffic. Workers simply set NO_PROXY to "*". Control planes cannot: kubeadm copies
-  # NO_PROXY into the static pods, which may need the proxy. They exempt only the cluster's addresses.
+  # NO_PROXY into the static pods, which may need the proxy. So control planes list only the cluster's addresses.
   if declare -F keep_cluster_off_proxy >/dev/null; then
     keep_cluster_off_proxy
   else

@@ -39,8 +39,8 @@ export function mirrorValues(mirrors: RegistryMirrors, cas: RegistryCas = {}): R
 }
 
 /**
- * The `ca` line that makes containerd trust the CA of `host`. The path is a `hosts.toml` on purpose: `mirrorValues`
- * embeds the CA certificate in that file, and containerd ignores the text around a PEM block.
+ * The TOML line that makes containerd trust a registry's CA. The registry's `hosts.toml` doubles as the CA file:
+ * `mirrorValues` embeds the certificate there, and containerd ignores the text around a PEM block.
  */
 function caLine(host: string): string {
     return `ca = "/etc/containerd/certs.d/${host}/hosts.toml"`;

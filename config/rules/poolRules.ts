@@ -6,7 +6,7 @@ import { didYouMean, isDnsLabel } from "../../base/names";
 import { nodeNames, poolNameOf } from "./nodes";
 import { numberedNodes, toMebibytes } from "../pools";
 
-/** Names that are not allowed in `workerPools`, because node names such as etcd-1 could clash with other machines. */
+/** Forbidden names in `workerPools`. For example, a pool "etcd" would name a node etcd-1, like an etcd machine. */
 const reservedNames = ["control-plane", "worker", "etcd", "load-balancer", "bastion"];
 /**
  * Maximum length of a pool name. A node name adds a dash and up to five digits, and must fit the 63 characters of a DNS

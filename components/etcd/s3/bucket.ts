@@ -55,7 +55,7 @@ export function download(url: string, access: BucketAccess, file: string): Promi
 
 async function withClient<T>(access: BucketAccess, action: (client: s3.S3, sdk: typeof s3) => Promise<T>): Promise<T> {
     const { endpoint, region = defaultRegion, ca, login } = access;
-    // Silence the SDK's warning that it will drop this Node.js version. The pinned SDK release still supports it.
+    // Silence the warning that future AWS SDK releases will not support this Node.js version. Our SDK is pinned.
     process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
     // Load the S3 SDK only when it is needed. Use `require`, because Pulumi runs the program as CommonJS.
     // eslint-disable-next-line @typescript-eslint/no-require-imports

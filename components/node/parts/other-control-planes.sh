@@ -4,8 +4,8 @@
 
 quorum_limit_seconds=900
 
-# wait_for_other_control_planes COMPONENT...: waits until all other control planes are healthy, because restarting these
-# components briefly stops this node's API server and possibly its etcd member.
+# wait_for_other_control_planes COMPONENT...: waits until the other control planes can serve while this one restarts.
+# The arguments name the static pods that are about to restart, such as etcd.
 wait_for_other_control_planes() {
   wait_for 300 "the other control planes to be healthy" may_stop_api_server ||
     fail "another control plane is not healthy: $LAST_SEEN" "restarting this control plane would put the quorum of etcd at risk" \
@@ -34,8 +34,8 @@ wait_for_quorum() {
       "repair or replace that machine, then run \`pulumi up\` again"
 }
 
-# Whether etcd has the configured number of voting members, and those on the other nodes are healthy. It has fewer while
-# another control plane is being replaced.
+# True if all configured etcd members can vote, and the other nodes' members are healthy. The count matters because a
+# member is missing while a control plane is being replaced.
 quorum_survives_restart() {
   local declared voters others
   others_are_healthy || return 1

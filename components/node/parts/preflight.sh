@@ -6,12 +6,12 @@ preflight() {
   check_system
   check_cgroup
   check_clock "$CA_CERTIFICATE"
-  # This function is left out of the script for EC2 Auto Scaling instances, to fit the size limit for user data.
+  # check_pod_network is not defined on EC2 Auto Scaling instances, whose script must fit the size limit for user data.
   ! declare -F check_pod_network >/dev/null || check_pod_network
   if ! is_node; then
     check_resources
     check_ports
-    # This function is left out of the script for EC2 Auto Scaling instances, which never have leftover CNI files.
+    # check_other_pod_networks is not defined on EC2 Auto Scaling instances, which never have leftover CNI files.
     ! declare -F check_other_pod_networks >/dev/null || check_other_pod_networks
   fi
   check_endpoint
@@ -53,7 +53,7 @@ check_resources() {
 check_ports() {
   local port ports=(10250) taken
   if [[ -e /etc/kubernetes/manifests && -n $(ls /etc/kubernetes/manifests) ]]; then
-    # Skip the check: static pods from an interrupted `kubeadm init` or `kubeadm join` may hold the ports. They are
+    # Skip the check: static pods from an interrupted `kubeadm init` or `kubeadm join` may hold the ports. The pods are
     # removed before kubeadm runs again.
     return
   fi
