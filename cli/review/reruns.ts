@@ -74,7 +74,7 @@ function rolloutReruns(
     const resumes = from === to && !renewed.some(isInPool);
     return staying.filter(isInPool).flatMap((node) => {
         const [was, is] = [before.get(node), after.get(node)];
-        // `is` is undefined if the worker's new checksums are unknown in the preview. Treat that as a change.
+        // Assume that the worker changes if the preview does not know the worker's new checksums.
         if (is === undefined || was?.machine !== is.machine || renewed.includes(node)) {
             return [{ node, script: "settle" }];
         }

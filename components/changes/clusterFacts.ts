@@ -24,8 +24,8 @@ import { describeProxy, type HttpProxy } from "../machine/httpProxy";
 import { proxyOf } from "../../config/proxy";
 
 /**
- * The version of this program's resource layout in the Pulumi state. Increase it when adding a resource that older
- * versions of pulumi-kubeadm would delete. They then refuse to update the stack.
+ * Keeps older releases of pulumi-kubeadm from updating a cluster that a newer release has updated. Increase this number
+ * when adding a Pulumi resource that older releases would delete.
  */
 export const stateFormat = 4;
 
@@ -71,8 +71,8 @@ export interface ClusterFacts
     /** The machines that were already part of the cluster when it was adopted. */
     readonly adopted?: readonly string[];
     /**
-     * For an adopted cluster with `adoption: observe`. Switching to `manage` will replace the kubelet and containerd on
-     * these nodes. The value says whether that needs a drain or only a restart.
+     * The nodes that get a new kubelet and containerd when `adoption` changes from `observe` to `manage`. Each value
+     * says whether the node needs a drain or only a restart. Set only with `adoption: observe`.
      */
     readonly conversions?: Readonly<Record<string, "drain" | "restart">>;
     /**
@@ -101,8 +101,8 @@ export interface ClusterFacts
     /** For each node, the date on which `pulumi up` last triggered the renewal of its certificates. */
     readonly renewals: Readonly<Record<string, string>>;
     /**
-     * The issue date from which the renewal of all workers' kubelet serving certificates is scheduled. Workers that
-     * joined later have newer certificates. Absent if there are no workers.
+     * When the workers' kubelet serving certificates were last issued together. This date determines the next renewal
+     * for all workers, even those that joined later. Absent if there are no workers.
      */
     readonly workerCertificatesIssued?: string;
     /** For each node, the identity of its machine and the time at which `pulumi up` allowed it to join. */
@@ -118,10 +118,7 @@ export interface ClusterFacts
     readonly restore: Restore;
     /** Names of the auto scaling pools, whose machines join without SSH. */
     readonly autoscalingPools: readonly string[];
-    /**
-     * On platform `local`: each machine's IP address, as an offset in the subnet (40 for 172.30.0.40). Omits machines
-     * whose offset follows from their name.
-     */
+    /** On platform `local`: each `workerPools` node's IP address, as an offset in the subnet (40 for 172.30.0.40). */
     readonly hosts: MachineRecords["hosts"];
 }
 

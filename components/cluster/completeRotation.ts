@@ -59,9 +59,8 @@ async function restartAddons(client: AdminClient, addons: readonly string[], now
         "--all-namespaces",
         "--show-managed-fields",
     );
-    // Like `kubectl rollout restart`, but with one timestamp for all workloads. This keeps the pod templates of the
-    // CoreDNS Deployment and of node-dns in sync. node-dns is a DaemonSet that this project copies from that
-    // Deployment.
+    // Like `kubectl rollout restart`, but with one timestamp for all workloads. The node-dns DaemonSet copies its pod
+    // template from the CoreDNS Deployment, so both need the same timestamp.
     const metadata = { annotations: { "kubectl.kubernetes.io/restartedAt": now } };
     const patch = [
         "--field-manager",

@@ -4,7 +4,7 @@ import { type Pool, type PoolConfig, poolOf, poolsOf } from "../pools";
 
 const etcdMemberLimit = 7;
 
-/** The names of the control planes and of the workers. Workers are grouped by pool. */
+/** The names of the control planes and of the workers. Workers are listed one pool after another. */
 export function nodeNames(config: PoolConfig): { controlPlanes: string[]; workers: string[] } {
     const namesOf = (role: string): string[] =>
         poolsOf(config).flatMap((pool) => (pool.role === role ? pool.nodes : []));

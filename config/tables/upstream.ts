@@ -10,8 +10,8 @@ import type { ExtraArgsKey } from "./ownFlags";
 export const tablesFolder = join(packageRoot, "config", "tables", "generated");
 
 /**
- * What each generated table stores about a name. For a flag or field, it is the data type, such as "int32". For a
- * feature gate, it is the default, such as "true", or "locked-true" if the gate cannot be changed.
+ * The value type of each generated table. A flag or field maps to its data type, such as "int32". A feature gate maps
+ * to its default, such as "true", or "locked-true" if the gate cannot be changed.
  */
 type Tables = Record<ExtraArgsKey | "kubeletExtraArgs" | "kubelet" | "kubeProxy", Kind> &
     Record<"gates" | "etcdGates", `${"" | "locked-"}${boolean}`>;
@@ -36,12 +36,12 @@ const files = new Map<string, TableFile>();
 
 /** The flags, fields or feature gates of a Kubernetes version. Nested fields are written with dots. */
 export function tableOf<Name extends keyof Tables>(name: Name, version: string): ReadonlyMap<string, Tables[Name]> {
-    // The file maps each value to its names (see `TableFile`), so the cast is safe. Invert it to look up by name.
+    // Turn `{int32: ["a b"]}` into a => "int32", b => "int32". The cast is safe because the file is generated.
     const groups = Object.entries(fileOf(version)[name]) as [Tables[Name], string[]][];
     return new Map(groups.flatMap(([group, lines]) => wordsIn(lines).map((word) => [word, group] as const)));
 }
 
-/** The valid names of one kind, such as admission plugins, in a Kubernetes version. */
+/** Returns a generated list for a Kubernetes version, such as the names of all admission plugins. */
 export function namesOf(list: NameList, version: string): string[] {
     return wordsIn(fileOf(version).names[list] ?? []);
 }

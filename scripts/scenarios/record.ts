@@ -43,7 +43,7 @@ export function pendingScenarios(scenarios: readonly Scenario[], results: Result
     return scenarios.filter((scenario) => !["passed", "unaffected"].includes(stateOf(scenario, results)));
 }
 
-/** Marks the scenarios that passed with older source code as unaffected by later changes, so they need no rerun. */
+/** Implements --unaffected: scenarios that passed before the source code changed still count as passed. */
 export function carryOver(scenarios: readonly Scenario[], results: Results, reason: string): Results {
     const carried = scenarios.flatMap((scenario): [string, Result][] => {
         const result = results[scenario.name];

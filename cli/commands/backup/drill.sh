@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Test-restores an etcd snapshot that is read from stdin.
-# Starts a temporary etcd and API server, and prints a summary of the restored objects. Any arguments are passed to
-# kubectl. The script runs in a container with no network and no kubelet, so no workload starts and no webhook is
-# called.
+# Starts a temporary etcd and API server, and prints a summary of the restored objects.
+# Given arguments such as `get pods`, also runs `kubectl get pods` against that API server.
+# The script runs in a container with no network and no kubelet, so no workload starts and no webhook is called.
 set -o errexit -o nounset -o pipefail
 : "${KUBERNETES_VERSION:?}" "${SERVICE_SUBNET:?}" "${ETCD_RELEASE:?}"
 

@@ -45,7 +45,7 @@ export class GatewayCluster {
         }
     }
 
-    /** The image of the CoreDNS Deployment, or "". The suite reuses it, because the nodes can already run it. */
+    /** The cluster's CoreDNS image, or "". The tests use this image because it is known to be available to nodes. */
     corednsImage(): Promise<string> {
         return this.get(
             "jsonpath={.spec.template.spec.containers[0].image}",

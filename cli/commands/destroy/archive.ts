@@ -90,8 +90,8 @@ export function archiveFiles(stack: Stack, wasDestroyed: boolean, keepsCluster =
 }
 
 /**
- * Removes `.state/STACK`. That folder also holds the default Pulumi backend (`backend/` and `passphrase`). If the
- * stack's state is stored elsewhere, those two are kept, because they may belong to a different cluster.
+ * Removes `.state/STACK`. If the user has selected another Pulumi backend, keeps the default backend's files
+ * (`backend/` and `passphrase`). Those files may hold the state of another cluster with the same stack name.
  */
 export function removeFiles(stack: Stack): void {
     const kept = usesBuiltInBackend(stack) ? [] : ["backend", "passphrase"];
