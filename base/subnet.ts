@@ -7,7 +7,7 @@ export interface Subnet {
     readonly prefix: number;
 }
 
-/** The IPv4 CIDR of a `podSubnet` or `serviceSubnet` value, such as "10.244.0.0/16" or "10.244.0.0/16,fd00::/56". */
+/** Drops the IPv6 CIDR, if there is one: "10.244.0.0/16,fd00::/56" becomes "10.244.0.0/16". */
 export function ipv4Part(subnets: string): string {
     return subnets.replace(/,.*/, "");
 }

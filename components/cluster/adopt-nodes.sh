@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Annotates each Node with the ID of its machine when this stack takes over an existing cluster.
-# This script then runs instead of `kubeadm init`. Without the annotation, admit.sh would later mistake the Node for a
-# leftover from a replaced machine.
+# Without the annotation, admit.sh would later mistake the Node for a leftover from a replaced machine.
+# A takeover runs this script instead of `kubeadm init`.
 : "${NAMES[@]:?}" "${IDENTITIES[@]:?}"
 
 main() {

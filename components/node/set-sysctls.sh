@@ -97,8 +97,8 @@ set_parameter() {
   echo "$2" >"$(path_of "$1")"
 }
 
-# path_of NAME: prints the path under /proc/sys. A slash in NAME stands for a literal dot, as in the interface name
-# eth0.100.
+# path_of NAME: prints the sysctl's path. Dots and slashes are swapped: net.ipv4.conf.eth0/100.rp_filter becomes
+# /proc/sys/net/ipv4/conf/eth0.100/rp_filter.
 path_of() {
   echo "/proc/sys/$(tr ./ /. <<<"$1")"
 }

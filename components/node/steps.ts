@@ -23,8 +23,8 @@ import { flannelImages, metricsServerImage, networkPoliciesImage, nodeImages, so
  */
 const poolPatch = "kubeletconfiguration5pool+merge.json";
 /**
- * A marker file that lets kubelet.sh overwrite the kubelet's flags. It is written when `kubeletExtraArgs` is set. It
- * stays on the node if the user unsets that key, so that kubelet.sh can remove the flags that it added.
+ * A marker file that lets kubelet.sh overwrite the kubelet's flags. Setting `kubeletExtraArgs` creates the file.
+ * Unsetting `kubeletExtraArgs` leaves the file in place, so that kubelet.sh can still remove the extra flags.
  */
 const kubeletFlagsMarker = {
     path: "pulumi-kubeadm/manages-kubelet-flags",

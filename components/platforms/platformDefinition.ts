@@ -33,8 +33,8 @@ export interface PlatformDefinition extends PlatformTraits {
     /** The platform-specific images and files to include in a download mirror. @default none */
     readonly software?: (config: ClusterConfig) => PlatformSoftware;
     /**
-     * Creates the machines. Each must depend on the marker resource `data`, so that restoring an etcd snapshot, which
-     * replaces `data`, also rebuilds the machines.
+     * Creates the machines. `data` is a resource that Pulumi replaces when an etcd snapshot is restored. Each machine
+     * must depend on that resource, so that a restore also rebuilds the machine.
      */
     readonly create: (
         config: ClusterConfig,

@@ -32,8 +32,8 @@ install_containerd() {
   write_file "$containerd_record" 0644 "$(for_each_part download)" || true
 }
 
-# Whether the configured versions of containerd, runc and the CNI plugins are installed. Compares their download paths
-# with those saved in $containerd_record. Older releases of pulumi-kubeadm saved checksums instead of paths.
+# Whether the configured versions of containerd, runc and the CNI plugins are installed. $containerd_record identifies
+# the installed versions by download path, or by checksum if an older pulumi-kubeadm wrote the file.
 has_containerd() {
   local noted sums
   [[ -x /usr/local/bin/containerd ]] && noted=$(cat "$containerd_record" 2>/dev/null) || return 1
