@@ -11,7 +11,7 @@ import type { ScriptCall } from "./script";
 import type { Source } from "./source";
 import { downloadTarget } from "./system";
 
-/** The script calls that download or build the stack's addons, and any problems that prevent this. */
+/** Which scripts to run to download or build the stack's addons, and any problems that block the setup. */
 export interface AddonSetup {
     /** Empty if there is nothing to download or build. */
     readonly calls: readonly ScriptCall[];

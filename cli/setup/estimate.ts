@@ -32,9 +32,8 @@ function finishedSeconds({ task, percent, runningSeconds }: TaskProgress): numbe
 }
 
 /**
- * Estimates the seconds left from the speed so far. `total` is the predicted duration of all work, and `finished` that
- * of the work already done. To keep early estimates stable, the formula pretends that an extra 120 s of work ran
- * exactly as predicted.
+ * Estimates the seconds left from the speed so far. `total` and `finished` are amounts of work, measured in predicted
+ * seconds. To keep early estimates stable, the formula pretends that an extra 120 s of work ran exactly as predicted.
  */
 export function secondsLeft(total: number, finished: number, elapsed: number): number {
     return Math.floor(((total - finished) * (elapsed + 120)) / (finished + 120));

@@ -17,9 +17,9 @@ export interface Source {
 }
 
 /**
- * Chooses whether to download software (online) or build it (offline). In order of precedence: the --online or
- * --offline flag, then PULUMI_KUBEADM_SOURCE. Without either, it downloads if a mirror is configured or the official
- * sites respond. The choice is exported to child processes as environment variables.
+ * Chooses whether to download software (online) or build it (offline). The --online and --offline flags override
+ * PULUMI_KUBEADM_SOURCE. The default is online if a mirror is configured or the official sites respond. Child processes
+ * inherit the choice through environment variables.
  */
 export async function chooseSource(summary: StackSummary, asked?: SourceMode): Promise<Source> {
     const { mirror } = summary;

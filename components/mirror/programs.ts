@@ -9,10 +9,10 @@ import { text } from "node:stream/consumers";
 export const secretFile = "/dev/fd/3";
 
 /**
- * Runs a program and returns its stdout. On failure, throws with curl's error line if stderr has one, otherwise with
- * the last line of stderr.
- * The program can read `secret` at the path `secretFile`. The file behind that path is already unlinked, so the secret
- * does not stay on disk if this process is killed.
+ * Runs a program, such as curl, and returns its stdout. On failure, throws one line of stderr: the first line that
+ * starts with "curl:", or else the last line.
+ * The program can read the secret from /dev/fd/3 (`secretFile`). This descriptor refers to an unlinked file, so the
+ * secret does not stay on disk after a crash.
  */
 export function run(program: string, args: readonly string[], secret: string): Promise<string> {
     return withFolder(async (folder) => {

@@ -24,8 +24,8 @@ const keys = [
 ];
 
 /**
- * The plugin names that the user's TOML may contain: those in the output of `containerd config default`, plus the
- * snapshotters that need extra file system tools.
+ * The plugin names that the user's TOML may contain. The list comes from `containerd config default`, with the optional
+ * snapshotters added.
  */
 const plugins = [
     "cri.v1.images",

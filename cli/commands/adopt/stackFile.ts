@@ -76,7 +76,10 @@ function partsOf(path: string, value: Json): (readonly [string, Json])[] {
         : [[path, value]];
 }
 
-/** Writes a temporary stack file with the stack's encryption settings and `config`. Returns its path. */
+/**
+ * Writes a temporary copy of the stack file and returns the copy's path. The copy keeps the encryption settings, but
+ * holds only the given config values.
+ */
 function scratchFile(stack: Stack, folder: string, config: Fields): string {
     const settings = parseDocument(readIfPresent(usesBuiltInBackend(stack) ? workingStackFile(stack) : stack.file));
     settings.set("config", config);

@@ -15,8 +15,8 @@ import { download } from "../../../components/mirror/http";
 import type { NeededFile } from "../../../components/mirror/needs";
 
 /**
- * `into` is the folder that the mirror's web server serves. If `from` is set, files are copied from that folder instead
- * of being downloaded from upstream.
+ * `into`: the destination folder, which the mirror's web server serves.
+ * `from`: an optional source folder. If it is undefined, files are downloaded from upstream.
  */
 export interface Folders {
     readonly into: string;

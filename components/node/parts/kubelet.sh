@@ -3,8 +3,7 @@
 : "${KUBELET_FLAGS[@]-}"
 : "${state_folder:?}" "${patches_folder:?}" "${log_file?}"
 
-# kubelet_mark is a backup of the kubelet config. It is deleted once the kubelet is healthy, so it also marks an
-# unfinished update.
+# $kubelet_mark is a backup of the kubelet config. The backup exists only while an update is unfinished.
 readonly kubelet_mark=$state_folder/kubelet-changes kubelet_config=/var/lib/kubelet/config.yaml
 readonly kubelet_flags=/var/lib/kubelet/kubeadm-flags.env kubelet_flags_before=$state_folder/kubelet-flags-before
 # Backup of the kubelet binary and of the file that holds its version.
@@ -61,8 +60,8 @@ own_node() {
   command kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout 10s get node "$NODE" --output name
 }
 
-# Backs up the kubelet's config and binary for a rollback. Skips the binary if the file that records its version is
-# empty, which means that its installation was interrupted.
+# Backs up the kubelet's config and binary for a rollback. An empty version file means that the last installation was
+# interrupted. In that case the binary is not backed up.
 back_up_kubelet() {
   local record=/usr/local/lib/pulumi-kubeadm/kubelet
   [[ -e $kubelet_config ]] || install -D --mode 0600 /dev/null "$kubelet_config"
