@@ -18,12 +18,12 @@ export type Fix =
     | { readonly kind: "node"; readonly machine: string }
     /** Deletes an addon's pod, so that its controller creates a new one. */
     | { readonly kind: "pod"; readonly namespace: string; readonly name: string }
-    /** Reclaims manually edited fields in an object's managedFields, so that reapplying its manifest resets them. */
+    /** Lets the next apply undo manual edits, by transferring the edited fields to the object's usual field manager. */
     | { readonly kind: "object"; readonly path: string }
     /** Reruns a setup script. `name` is its Pulumi resource name without the cluster prefix: `worker-1-prepare`. */
     | { readonly kind: "step"; readonly name: string };
 
-/** For a problem that `npm run repair` can fix: returns `fixes`, and a hint to run that command followed by `more`. */
+/** Marks a problem as repairable. The advice shown to the user is "npm run repair" or "npm run repair; <more>". */
 export function repairedBy(fixes: readonly Fix[], more?: string): { repair: string; fixes: readonly Fix[] } {
     return { repair: ["npm run repair", ...(more === undefined ? [] : [more])].join("; "), fixes };
 }

@@ -45,9 +45,9 @@ export function descriptions(cluster: ClusterSteps): Description[] {
 }
 
 /**
- * A node's configuration before and after the update, read from the inputs of Pulumi components. Configuration shared
- * by all nodes has its own components (`documents`). In stacks deployed by older pulumi-kubeadm releases, its old
- * values are in the node's component instead.
+ * Returns a node's configuration before and after the update, read from the inputs of Pulumi components.
+ * Settings that nodes share come from the components in `documents`. Older pulumi-kubeadm releases had no such
+ * components, so the "before" values fall back to the node's own component.
  */
 function describeNode(
     name: string,
@@ -71,8 +71,8 @@ function fromPool(name: string, pool: Step | undefined, formerInputs: Inputs): O
     if (pool?.op === "update") {
         return { before: workerInputs(name, before), after: workerInputs(name, after) };
     }
-    // Report the JoinConfiguration as unchanged when migrating from an older pulumi-kubeadm release. Those releases
-    // stored it per worker, with the worker's address and flags, so it is not comparable to the pool's.
+    // Avoid a false JoinConfiguration diff after an upgrade of pulumi-kubeadm. Older releases stored one
+    // JoinConfiguration per worker, including the worker's address and flags. This release stores one per pool.
     const { nodeConfiguration } = formerInputs;
     return pool?.op === "create" && nodeConfiguration !== undefined
         ? { before: formerInputs, after: { ...workerInputs(name, after), nodeConfiguration } }

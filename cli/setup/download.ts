@@ -74,9 +74,8 @@ export async function extract(archive: string, members: readonly string[] = []):
 }
 
 /**
- * Creates `folder` atomically. The callback `fill` builds the content in a scratch folder and returns its path, which
- * is then renamed to `folder`. Concurrent runs need no lock: each has its own scratch folder, and the first rename
- * wins.
+ * Creates `folder` atomically. The callback `fill` builds the content in a scratch folder, and returns the path to
+ * rename to `folder`. Concurrent runs need no lock: each has its own scratch folder, and the first rename wins.
  */
 export async function createInCache(folder: string, fill: (scratch: string) => Promise<string>): Promise<void> {
     const parent = dirname(folder);

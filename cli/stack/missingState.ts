@@ -18,8 +18,9 @@ function readCheckpoint(stack: Stack): string {
 }
 
 /**
- * Tells a lost Pulumi state from a new stack. Returns a message if a kubeconfig or encrypted config values suggest that
- * the stack has a cluster. Encrypted values do not count after a `destroy`, which leaves them in Pulumi.STACK.yaml.
+ * Looks for evidence that a stack without a Pulumi state has a cluster: a kubeconfig, or encrypted config values.
+ * Returns a description of the evidence, if any. Encrypted values are ignored after a `destroy`, because that command
+ * leaves them in Pulumi.STACK.yaml.
  */
 export function signOfLostState(stack: Stack): string | undefined {
     if (readIfPresent(join(stack.folder, "kubeconfig")) !== "") {

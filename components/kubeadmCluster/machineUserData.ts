@@ -28,8 +28,9 @@ const revisions = new Map([
 ]);
 
 /**
- * Returns cloud-init user data, which nearly all clouds and images accept. The new machine gets the given host key, a user `admin`
- * who logs in with `loginKey`, and the packages that a node needs. Secret, because it contains the private host key.
+ * Returns cloud-init user data, which nearly all clouds and images accept. The new machine gets the given host key, a
+ * user `admin` who logs in with `loginKey`, and the packages that a node needs. The result contains the private host
+ * key, and is therefore a Pulumi secret.
  */
 export function machineUserData({ name, hostKey, loginKey, revision = 1 }: MachineUserDataArgs): pulumi.Output<string> {
     const render = revisions.get(revision);

@@ -2,14 +2,14 @@ import type { Revision } from "./revisions";
 
 /** A worker's entry in the ConfigMap that records the progress of rollouts. */
 export interface WorkerRecord extends Revision {
-    /** An ID for the worker's `kubeadm join`. An entry with another ID belongs to an earlier node of the same name. */
+    /** Identifies the worker's `kubeadm join`, to distinguish this worker from an earlier node of the same name. */
     readonly join: string;
 }
 
 /**
- * Marks a worker that is waiting to be updated. When a rollout starts, it overwrites the worker's configuration
- * checksum in the ConfigMap with this value. If the rollout is interrupted, the next one sees a checksum mismatch and
- * updates the worker, even if the user has reverted the configuration.
+ * Marks a worker that is waiting to be updated. A rollout begins by replacing the configuration checksum in
+ * `WorkerRecord.machine` with this value. After an interruption, the next rollout therefore still updates the worker,
+ * even if the user has reverted the configuration.
  */
 export const pending = "pending";
 /**

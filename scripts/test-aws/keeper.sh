@@ -60,8 +60,8 @@ destroy() {
   local round is_stopped
   for round in 1 2 3; do
     ((round == 1)) || sleep 60
-    # `pulumi cancel` removes the stack lock that a killed Pulumi may have left. With a local backend, it runs only on
-    # retries, because `pulumi_kubeadm destroy` normally removes the lock itself.
+    # Remove any stack lock left by a killed Pulumi. Round 1 skips this step for a local backend, where `pulumi_kubeadm
+    # destroy` normally removes the lock.
     if ((round > 1)) || [[ ! -d $STATE/backend ]]; then pulumi_kubeadm pulumi cancel --yes &>/dev/null; fi
     is_stopped=true
     pulumi_kubeadm destroy || is_stopped=false
