@@ -25,8 +25,8 @@ export function writeClusterFiles(stack: Stack, cluster: Cluster): string {
     };
     if (usesAgent) {
         rmSync(join(folder, "login-key"), { force: true });
-        // The cluster was deployed with the user's SSH agent, so ssh needs SSH_AUTH_SOCK. Restore that variable: the
-        // CLI unsets it if the stack file now configures an SSH key.
+        // The deployed machines need the user's SSH agent. The CLI may have hidden the agent at startup, if the user
+        // has added an SSH key to the stack file since the last deployment.
         revealAgent();
     }
     if (bastion === undefined) {

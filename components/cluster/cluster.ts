@@ -30,7 +30,7 @@ export class Cluster extends pulumi.ComponentResource {
     readonly completed: pulumi.Output<unknown>;
     /** Resolves when every node has joined and is Ready. Its value is unknown in a preview that adds a node. */
     readonly joined: pulumi.Output<unknown>;
-    /** For each node name, which machine `pulumi up` added to the cluster under that name, and when. */
+    /** Records which machine was allowed to join as each node, and when. Keyed by node name. */
     readonly admissions: pulumi.Output<Record<string, Admission>>;
     /** For each control plane node, by name, the date on which the first of its certificates expires. */
     readonly certificatesEnd: pulumi.Output<Record<string, string>>;

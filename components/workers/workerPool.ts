@@ -66,10 +66,10 @@ export class WorkerPool extends pulumi.ComponentResource {
             {
                 server: this.args.server,
                 stdin: revisions.apply((all) => formatRevisions(new Map(Object.entries(all)))),
-                // Wait for the joins through this trigger. With `dependsOn`, one failed join would make Pulumi skip the
-                // whole rollout.
-                // The checksum comes from random IDs, so `npm run review` must ignore it. The review does so for any
-                // value that looks like a Command's ID: a name plus 8 hex digits.
+                // This trigger makes the rollout wait for the joins. With `dependsOn`, one failed join would make
+                // Pulumi skip the whole rollout.
+                // Keep the format: the resource name plus 8 hex digits. The digits vary between previews, and
+                // `npm run review` ignores such a suffix when it compares plans.
                 triggers: [pulumi.output(ids).apply((all) => `${this.name}-rollout${checksum(all).slice(0, 8)}`)],
                 run: async (signal) => {
                     await this.rollOut(await ids, await resolveKnown(revisions), signal);

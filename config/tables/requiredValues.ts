@@ -14,8 +14,8 @@ export const containerdEndpoints = [
 const pki = "/etc/kubernetes/pki";
 
 /**
- * The required value of each flag that this program or kubeadm sets (`ownFlags`). Validation rejects any other value
- * from the user. Flags whose value differs between nodes are not listed.
+ * The values of the flags that this program or kubeadm manages. Users may set such a flag only to the value given here.
+ * Flags whose value differs between nodes are omitted; ownFlags.ts has the full list.
  */
 export function requiredFlags(config: ClusterConfig): Record<ExtraArgsKey, Readonly<Record<string, string | boolean>>> {
     const shared = {

@@ -35,8 +35,8 @@ function entry(value: Json): NamedKubeconfig {
     if (role === undefined) {
         throw new Error("role is missing; name a ClusterRole, such as view, edit, admin or cluster-admin");
     }
-    // An empty `namespaces:` (null in YAML) must be an error, because treating it as unset would grant cluster-wide
-    // access. `fields` treats nulls as unset, so read from `value`.
+    // Read the raw map, because `mapWith` drops nulls. A blank `namespaces:` is null in YAML and must be rejected.
+    // Dropping that key would grant cluster-wide access.
     const namespaces = optionalField(anyMap(value), "namespaces", namespaceList);
     const days = optionalField(fields, "days", lifetime) ?? defaultDays;
     return { role, ...(namespaces === undefined ? {} : { namespaces }), days };

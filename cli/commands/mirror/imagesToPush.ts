@@ -3,9 +3,9 @@ import { mayLackImage, registryAt } from "../../../components/mirror/registry";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 
 /**
- * Yields each needed image that none of its registry mirrors has. After an error, a mirror is not queried again, since
- * repeated failed logins could lock the account. Its images are skipped, and the final check of `npm run mirror`
- * reports the error.
+ * Yields the images that the cluster needs but that no registry mirror has yet.
+ * If a mirror returns an error, all remaining images for that mirror are skipped, because repeated failed logins could
+ * lock the account. `npm run mirror` reports the error in its final check.
  */
 export async function* imagesToPush(config: ClusterConfig): AsyncGenerator<NeededImage> {
     const failed = new Set<string>();

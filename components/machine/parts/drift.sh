@@ -15,7 +15,7 @@ is_recorded() {
   [[ -e $record_file ]]
 }
 
-# Prints "changed" or "missing", a tab and the path for each file that differs from its recorded checksum.
+# Lists the files that no longer match their recorded checksums. Each line is "changed<TAB>PATH" or "missing<TAB>PATH".
 changed_files() {
   (LC_ALL=C sha256sum --check --quiet "$record_file" 2>/dev/null || true) |
     sed --quiet --expression $'s/^\\(.*\\): FAILED open or read$/missing\t\\1/p' --expression $'s/^\\(.*\\): FAILED$/changed\t\\1/p'

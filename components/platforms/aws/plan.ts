@@ -21,8 +21,9 @@ export const zoneLimit = 3;
 const reservedAddresses = 5;
 
 /**
- * Divides a VPC into subnets. Each zone gets one of the first three quarters of the VPC as its private subnet. The last
- * quarter holds the public subnets, each a sixteenth of the VPC. Appending a zone does not move existing subnets.
+ * Gives each zone a private and a public subnet. Appending a zone does not move existing subnets.
+ * Example: a /16 VPC splits into four /18 blocks. The first three are the private subnets, one per zone. The fourth
+ * holds the public subnets, one /20 per zone.
  */
 export function planSubnets(vpcCidr: string, zones: readonly string[]): ZoneSubnets[] {
     const vpc = parseSubnet(vpcCidr);
@@ -61,10 +62,7 @@ export interface AwsMachineSpec {
     readonly instanceType: string;
     readonly diskGibibytes: number;
     readonly isSpot: boolean;
-    /**
-     * How many times the user has replaced this machine with the config key `replace`. A new value replaces the
-     * instance.
-     */
+    /** Counts the replacements requested through the config key `replace`. A new count recreates the instance. */
     readonly generation: number;
 }
 

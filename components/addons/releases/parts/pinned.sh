@@ -2,8 +2,8 @@
 # Downloads charts and manifests, and verifies their checksums.
 : "${PINS[@]-}"
 
-# get_pinned INDEX: downloads chart or manifest number INDEX and prints its path. Verifies the checksum PINS[INDEX]
-# here, because the download helper `get` ignores it for files from a mirror.
+# get_pinned INDEX: downloads a chart or manifest, verifies it against the checksum PINS[INDEX], and prints its path.
+# The download helper `get` is not enough: it does not compare files from a mirror with that checksum.
 get_pinned() {
   local file seen
   file=$(get "addon-$1") || exit
