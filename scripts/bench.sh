@@ -3,7 +3,8 @@
 #   --rounds N                 the number of rounds; 2 by default.
 #   --upgrade-from VERSION     also measures an upgrade.
 #   --changes-with-workers N   times only a flag change and a control plane replacement, in a cluster with N workers.
-#                              --only flag or --only replace picks one; --upgrade-from measures the upgrade instead.
+#                              Add `--only flag` or `--only replace` to time just one of the two changes.
+#                              Add --upgrade-from to time an upgrade instead of the two changes.
 #   --sizes N,N                measures state size, previews and SSH connections with N simulated workers.
 #                              Prints the results instead of writing bench.json.
 #                              --compare COMMIT also measures that commit, and prints ratios.

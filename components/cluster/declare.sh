@@ -26,8 +26,8 @@ $(pool_lines)
 RECORD
 }
 
-# with_earlier_names RECORDED: prints NAMES, plus the entries of RECORDED (the list now in the ConfigMap) that are no
-# longer configured. The old entries are needed to find the pool of a node that is still being removed.
+# with_earlier_names OLD_ENTRIES: prints the configured custom node names, as entries such as "db-a=worker-1".
+# Also prints old entries whose node is no longer configured. Removing such a node needs the entry to find its pool.
 with_earlier_names() {
   local entry entries=("${NAMES[@]}")
   for entry in $1; do

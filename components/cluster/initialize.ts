@@ -89,7 +89,7 @@ function workerPools(args: PhaseArgs): WorkerPool[] {
         });
 }
 
-/** Returns the record of when `pulumi up` added this machine to the cluster. A new machine gets one dated `now`. */
+/** Returns the record of when this machine was allowed to join. For a new machine, the time is that of this update. */
 export function admissionOfMachine(
     machine: Machine,
     { admissions, now, keyVersion }: ClusterArgs,

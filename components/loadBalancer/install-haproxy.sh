@@ -39,8 +39,8 @@ main() {
   record_files "$config_file" "$CA_FILE"
 }
 
-# Prints haproxy.cfg for the installed HAProxy version. Versions before 2.4 do not support the health check rule that
-# drains an API server during its shutdown, so the rule is left out. They mark that server as down instead.
+# Prints haproxy.cfg for the installed HAProxy version. The rule that drains a stopping API server needs HAProxy 2.4, so
+# it is omitted for older versions. Without the rule, HAProxy marks a stopping API server as down.
 config_for_version() {
   case $(haproxy -v 2>&1) in
     *"Proxy version 2."[0-3].*) sed '/^ *http-check expect error-status L7OKC /d' <<<"$HAPROXY_CONFIG" ;;

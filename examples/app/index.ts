@@ -96,7 +96,7 @@ new kubernetes.networking.v1.Ingress(
     { provider },
 );
 
-/** The app's URL: that of the ingress or, in a cluster without one, the node port of the first worker. */
+/** The app's URL. Uses the ingress if the cluster has one, and otherwise a NodePort on the first worker. */
 export const url = pulumi
     .all([apps, workerAddresses])
     .apply(([{ httpUrl }, [worker]]) => httpUrl ?? `http://${worker}:${nodePort}`);

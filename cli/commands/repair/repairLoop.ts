@@ -43,8 +43,8 @@ export async function repairLoop(cluster: Repairable): Promise<number> {
 }
 
 /**
- * Polls the cluster until it is healthy, at most `checks` times. Stops early if two consecutive checks suggest the same
- * untried fixes, so that the next round of the repair can apply them.
+ * Waits for the cluster to become healthy, and returns the latest findings. `checks` limits the number of polls.
+ * Returns early if further fixes are needed. Two polls in a row must agree on those fixes.
  */
 async function awaitRecovery(
     cluster: Repairable,

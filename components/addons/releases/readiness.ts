@@ -60,8 +60,8 @@ export function pendingReason(live: KubernetesObject): string | undefined {
 }
 
 /**
- * Returns the down or cordoned nodes that are the likely reason why the `pending` workloads are not ready. They count
- * as the reason only if every workload has an available pod and lacks at most one pod per such node.
+ * Returns the down or cordoned nodes, if their absence can explain why the workloads are not ready. For example, two
+ * such nodes explain up to two missing pods per workload. Returns [] if any workload has no available pod.
  */
 export function blockingNodes(pending: readonly KubernetesObject[], nodes: readonly KubernetesObject[]): string[] {
     const away = nodes.filter(

@@ -13,7 +13,7 @@ export function roleUploadFolder({ etcdSnapshots, etcdSnapshotsLogin }: ClusterC
     return etcdSnapshotsLogin === undefined ? etcdSnapshots.to : undefined;
 }
 
-/** Lets the machines that run etcd upload new snapshots. They cannot read, delete or overwrite any. */
+/** Allows etcd's machines to upload new snapshots to S3, but not to read, delete or overwrite snapshots. */
 export function grantUploads(
     name: string,
     config: ClusterConfig,

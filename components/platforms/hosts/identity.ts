@@ -77,8 +77,8 @@ export function machineIdentities(
 }
 
 /**
- * The SSH connection to a machine in `hosts`. Undefined if the machine is not listed. Also undefined in a preview if
- * the server does not exist yet, because the same update will create or rebuild it.
+ * The SSH connection to a machine in `hosts`. Undefined if the machine is not listed. Also undefined while previewing
+ * an update that will create or rebuild the machine or its bastion.
  */
 export function configuredConnection(config: ClusterConfig, name: string): Connection | undefined {
     const { hosts, hostsKey: privateKey, hostsBastion: bastion = name } = config;

@@ -20,8 +20,8 @@ take_over() {
   # Make sure that the folder $records is not empty. Otherwise claim-machine.sh may consider the machine unused, and
   # discard $machine_of, the file that says which cluster owns the machine.
   install -D --mode 0644 /dev/null "$records/adopted"
-  # Backdate $machine_of to its previous modification time, or to 1970 if the file is new. When the machine is reset,
-  # clear-machine.sh keeps CNI files that are older than $machine_of. The adopted cluster's must not be among them.
+  # Backdate $machine_of so that a later reset deletes the adopted cluster's CNI files: clear-machine.sh spares files
+  # older than $machine_of. An existing $machine_of keeps its modification time. A new one is dated 1970.
   [[ -z $owner ]] || since=$(stat --format @%Y "$machine_of")
   put_file "$machine_of.adopted" 0644 "$CLUSTER"$'\n'"$IDENTITY"$'\n'"$NODE"
   touch --date "$since" "$machine_of.adopted"
