@@ -63,9 +63,9 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
     const lost = Object.keys(keys).filter((name) => state.keys[name] !== keys[name]);
     throwAll("this change", lost.length === 0 ? [] : [lostKeysProblem(lost)]);
 
-    // Each change raises `serial`, the revision number that is used to reject outdated copies of the Pulumi state.
-    // Enabling `deletionProtection` counts as a change, so that older, unprotected copies are rejected. Disabling it
-    // does not count, because that must work even if the cluster is unreachable.
+    // Each change raises the revision number `serial`, so that outdated copies of the Pulumi state can be rejected.
+    // Enabling `deletionProtection` counts as a change, which invalidates the unprotected copies.
+    // Disabling the protection does not count, so that users can unprotect an unreachable cluster.
     const isChanged =
         configDigest(config, after, state.encryptionSeed, update.releases) !== state.digest ||
         (config.deletionProtection && before.deletionProtection !== true);
@@ -112,8 +112,8 @@ async function approveUpgrade(update: Update, opts: pulumi.InvokeOptions): Promi
 }
 
 /**
- * Reads the running cluster over SSH. Tries the machine that normally runs kubectl first, then the control planes. The
- * SSH logins in the Pulumi state may be outdated, so those in the stack configuration are tried too.
+ * Reads the running cluster over SSH, from the machine that normally runs kubectl. Falls back to the control planes.
+ * Also tries the SSH logins in the stack configuration, because the logins in the Pulumi state may be outdated.
  */
 function inspect(
     { config, before, after, state }: Update,
@@ -136,8 +136,8 @@ function inspect(
 
 /**
  * Lists the data in the running cluster that the update would lose, such as local volumes on a removed node. If the
- * cluster is unreachable, `pulumi up` assumes that such data exists. A preview assumes that it does not, because
- * previews often run in CI jobs that cannot reach the machines.
+ * cluster is unreachable, `pulumi up` assumes the worst, but a preview lists nothing. Previews often run in CI jobs
+ * that cannot reach the machines.
  */
 export function liveDeletions(
     { before, after, state, last }: Omit<Update, "config" | "state"> & { state: Pick<SavedState, "isRestoring"> },

@@ -88,8 +88,8 @@ export function readScript(file: string): string {
 }
 
 /**
- * The path of the bash helper file `part`. Looks in the `parts` folder next to `file` (or the one that contains
- * `file`), then in `sharedParts`.
+ * Finds a bash helper file that a script includes. For the script a/x.sh or a/parts/x.sh, looks in a/parts, then in
+ * `sharedParts`.
  */
 function partOf(file: string, part: string): string {
     const folder = dirname(file);

@@ -6,8 +6,8 @@ ready_limit_seconds=300
 
 main() {
   one_at_a_time
-  # Pulumi passes `update` when only the SSH settings changed, so there is nothing to do. If this script or its
-  # variables change, Pulumi replaces the Command resource instead of updating it.
+  # The argument `update` means that only the SSH settings changed, so there is nothing to do. A change to this script
+  # or its variables replaces the Command resource instead.
   [[ ${1:-} != update ]] || return 0
   wait_for_api
   phase "setting labels and taints"
@@ -39,9 +39,9 @@ node_records() {
     [[ -n $records ]] && echo "$records"
 }
 
-# change_set label|taint WANTED PREVIOUS [CURRENT_TAINTS]: sets the WANTED labels or taints, and removes PREVIOUS ones
-# that are no longer wanted. Saves WANTED in an annotation for the next run. Only taints in CURRENT_TAINTS are removed,
-# since kubectl fails on an absent taint.
+# change_set label|taint WANTED PREVIOUS [CURRENT_TAINTS]: changes the node's labels or taints from the list PREVIOUS to
+# the list WANTED. Saves WANTED in an annotation for the next run.
+# CURRENT_TAINTS is needed because kubectl fails when asked to remove a taint that the node does not have.
 change_set() {
   local kind=$1 wanted=$2 before=$3 present=${4:-} line arguments=()
   while read -r line; do

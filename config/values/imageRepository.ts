@@ -4,7 +4,7 @@ import { type Json, word } from "./readers";
 /** A component of a repository's path, as the OCI distribution specification defines it. */
 const component = /^[a-z\d]+(([._]|__|-+)[a-z\d]+)*$/;
 
-/** Parses a registry with an optional path. As in containerd, a name without a registry is on Docker Hub. */
+/** Parses an image repository, such as "example.com/k8s". As in containerd, "myorg" means "docker.io/myorg". */
 export function imageRepository(value: Json): string {
     const parts = word(value).replace(/\/+$/, "").split("/");
     const [registry = "", ...path] = /[.:]|^localhost$/.test(parts[0] ?? "") ? parts : ["docker.io", ...parts];

@@ -21,8 +21,8 @@ export function convertUploaded({ cluster, kubelet, kubeProxy }: Seen): Conversi
         (path, value) => value === null || (zeros.includes(value) && !proxyPointers.test(path)),
     );
     const fields = prune(cluster, (path) => ["etcd.local.imageTag", "proxy.disabled"].includes(path));
-    // pulumi-kubeadm has its own defaults for encryptionAlgorithm, seccompDefault and mode. If the cluster leaves them
-    // unset, use the Kubernetes defaults, so that adopting the cluster does not change them.
+    // Fill in the Kubernetes defaults for three fields that the cluster may leave unset. Otherwise pulumi-kubeadm's own
+    // defaults would apply, and adoption would change the cluster.
     return convert([
         { kind: "ClusterConfiguration", fields: { encryptionAlgorithm: "RSA-2048", ...fields } },
         { kind: "KubeletConfiguration", fields: { seccompDefault: false, ...withoutKubeletZeros(kubelet) } },

@@ -45,8 +45,7 @@ export async function rerunSteps(steps: readonly string[], paths: readonly strin
 }
 
 async function refuseOtherChanges({ stack }: Target, urns: readonly string[]): Promise<void> {
-    // Preview without --replace. That flag makes every input of a replaced resource look new, so real changes could not
-    // be told apart.
+    // Preview without --replace, to see only real changes. That flag makes every input of a replaced resource look new.
     const preview = await previewStack(stack);
     const { refused } = reviewOf(stack.name, preview);
     if (refused.length > 0 || preview.plan === undefined) {

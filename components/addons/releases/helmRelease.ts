@@ -43,7 +43,7 @@ export async function installChart(release: ChartRelease, api: ClusterApi): Prom
     return objects;
 }
 
-/** Removes a chart. Unlike `helm uninstall`, it keeps PVCs and CRDs, and skips hooks, since they often delete data. */
+/** Removes a chart, but keeps its PVCs and CRDs. Unlike `helm uninstall`, runs no hooks: hooks often delete data. */
 export async function removeChart(record: ReleaseRecord, namespace: string, api: ClusterApi): Promise<void> {
     const revisions = await revisionsOf(record.name, namespace, api);
     if (!isForeign(record.name, revisions)) {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the command that takes a snapshot of this machine's etcd member, and its systemd timer.
+# Sets up etcd backups on this machine: a snapshot command, and a systemd timer to run the command.
 : "${SNAPSHOT_SCRIPT?}" "${SNAPSHOT_CALENDAR?}" "${SNAPSHOT_DELAY_SECONDS?}" "${SNAPSHOT_KEEP?}"
 : "${log_file?}"
 
@@ -37,8 +37,8 @@ disable_schedule() {
   remove_timer "$snapshot_unit"
 }
 
-# snapshot_before CHANGE CHECK...: takes an etcd snapshot labelled "before-CHANGE". CHECK... is a command that checks
-# the member's health. If it fails, the snapshot is skipped, so that it cannot block the repair of the member.
+# snapshot_before CHANGE CHECK...: takes an etcd snapshot labelled "before-CHANGE". CHECK... is a health check command.
+# An unhealthy member gets no snapshot, because a failed snapshot would block the member's repair.
 snapshot_before() {
   if ! "${@:2}" >/dev/null 2>&1; then
     echo "$NODE: the etcd member is not healthy; skipping the snapshot"
