@@ -5,8 +5,8 @@
 export const documentType = "kubeadm:index:Document";
 
 /**
- * The YAML documents that configure all control planes and, with `appliesToWorkers`, all workers too. Each document is
- * an input of its own Pulumi component. `name` names the component, and `key` names the input.
+ * The YAML documents that all control planes share. If `appliesToWorkers` is true, workers use the document too.
+ * There is one Pulumi component per document. `name` names the component. `key` names the input that holds the YAML.
  */
 export const sharedDocuments = [
     { key: "clusterConfiguration", name: "cluster-configuration", appliesToWorkers: false },

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Functions for the build scripts that run steps in parallel, cache their results and keep a log of each.
+# These functions run build steps in parallel, cache the results and write one log per step.
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/cache.sh

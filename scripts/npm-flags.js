@@ -142,8 +142,8 @@ function inferredArguments(environOfNpm, env) {
         ...environOfNpm.split("\0").filter((line) => /^npm_config_/i.test(line)),
         ...files.flatMap((file) => read(file).split("\n")),
     ].map((line) => /^\s*([\w.-]*)(?:\s*=\s*(\S*))?/.exec(line));
-    // Whether an npm setting came from the shell's environment or an .npmrc, rather than from a flag. A setting that is
-    // false there but true in `env` counts as a flag, since only a flag can have changed it.
+    // Whether an npm setting came from the shell's environment or an .npmrc, rather than from a flag.
+    // A flag can override both: if .npmrc has force=false but npm_config_force is "true", the user typed --force.
     const isAmbient = (key) =>
         ambient.some(
             ([, name, value]) =>

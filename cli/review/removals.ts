@@ -10,9 +10,9 @@ const platformMachineTypes = /^kubeadm:platforms:(Local|Host|Aws)Machine$/;
 const machineResourceTypes = /^(command:|aws:ec2\/instance:)/;
 
 /**
- * Finds machines that Pulumi will delete although the program logged no removal for them (`announced`). This happens
- * when a failed removal is retried: the program no longer finds the node in the stack outputs, but some of its
- * resources are still in the Pulumi state.
+ * Finds machines that Pulumi will delete although the program did not announce their removal. This happens when a
+ * failed removal is retried. The node is then gone from the stack outputs, so the program announces nothing. But the
+ * Pulumi state still holds some of the node's resources.
  */
 export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly Effect[]): Effect[] {
     const deleted = cluster.steps.filter(({ op }) => op === "delete").map(({ urn }) => urn);

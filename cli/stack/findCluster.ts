@@ -64,9 +64,9 @@ export async function findClusterResources(stack: Stack): Promise<{ cluster: Clu
 }
 
 /**
- * Parses the resources from `pulumi stack export`, except those pending deletion. The setting `adminOutputs: false`
- * moves the admin credentials from the stack outputs to a HiddenOutputs component. In the result they are stack outputs
- * again.
+ * Parses the resources from `pulumi stack export`, except those pending deletion.
+ * With `adminOutputs: false`, a HiddenOutputs component holds the admin credentials. This function copies the
+ * credentials into the root stack resource's outputs, where callers expect them.
  */
 function resourcesInExport(text: string): ExportedResource[] {
     const { deployment } = parseJson(text) as { deployment?: { resources?: readonly ExportedResource[] } | null };

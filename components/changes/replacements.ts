@@ -42,8 +42,8 @@ function changed(before: Readonly<Record<string, string>>, after: Readonly<Recor
 }
 
 /**
- * Describes this update's upgrade, etcd restore, and added, removed or replaced machines, for an error message. None of
- * these is allowed while rotating keys or adopting an existing cluster.
+ * Lists the requested changes that are forbidden while rotating keys or adopting an existing cluster. Each entry is a
+ * phrase for an error message, such as "an upgrade" or "a change of machines (worker-1)".
  */
 export function machineChanges(before: Cluster, after: Cluster, ignored: readonly string[] = []): string[] {
     const names = (cluster: Cluster): string[] => [...namesOf(cluster), ...Object.keys(cluster.machines ?? {})];
@@ -103,8 +103,8 @@ export function replacementRules(before: Cluster, after: Cluster): string[] {
  */
 export function parallelismRules(before: Cluster, after: Cluster, parallelism: number): string[] {
     const { surges } = platforms[after.platform];
-    // Count only machines that are deleted before their replacement joins. If the platform `surges` (adds the new node
-    // first), that leaves only the external etcd members.
+    // Count only machines that are deleted before their replacement joins. If `surges` is true, new Kubernetes nodes
+    // join first, so only external etcd members count.
     const { length } = replacedNodes(before, after).filter((name) => !surges || after.etcdNodes.includes(name));
     return length <= parallelism || isRestored(before, after)
         ? []
@@ -119,8 +119,8 @@ function lossRules(before: Cluster, after: Cluster): string[] {
     const [moved, resized] = [movedNodes(before, after), resizedNodes(before, after)];
     const keyOf = (name: string): string =>
         moved.includes(name) ? "hosts" : resized.includes(name) ? platforms[after.platform].sizeKey : "replace";
-    // Machines cannot be replaced during an upgrade, except for one that has died and would block the upgrade forever.
-    // The user declares this by changing the machine's entry in `hosts` and also adding its name to `replace`.
+    // During an upgrade, only dead machines may be replaced, because they would otherwise block the upgrade forever.
+    // To mark a machine as dead, the user both changes its `hosts` entry and adds its name to `replace`.
     const isLost = (name: string): boolean =>
         moved.includes(name) && after.replace.includes(name) && !before.replace.includes(name);
     const blocked = requested.filter((name) => !isLost(name));

@@ -13,8 +13,8 @@ import { withoutDependencies } from "../../base/withoutDependencies";
 import { quote } from "./script";
 
 /**
- * A function that the StepServer runs when a `local.Command` sends its name over the socket. The result becomes the
- * Command's stdout. `stop` is aborted if the Command's process exits first.
+ * A function that the StepServer runs at the request of a `local.Command`. The result becomes the Command's stdout.
+ * The server calls `stop.abort()` when the Command disconnects, for example because Pulumi canceled the Command.
  */
 type Handler = (stop: AbortController) => Promise<string>;
 

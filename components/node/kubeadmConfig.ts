@@ -71,8 +71,8 @@ const timeouts = {
     tlsBootstrap: "5m0s",
 };
 
-// A dummy bootstrap token without permissions. If none were given, `kubeadm init` would create a real one that is valid
-// for a day.
+// This dummy bootstrap token keeps `kubeadm init` from creating the default token, which lets nodes join for a day.
+// The dummy has no permissions.
 const unusedToken = {
     description: "Made by kubeadm init and not used.",
     ttl: "1m0s",

@@ -58,7 +58,7 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
  * Whether an object should exist. There are two addons that pulumi-kubeadm does not always install:
  * - metrics-server is skipped if a different Service already serves the metrics API.
  * - node-dns, a DaemonSet of extra CoreDNS pods, is skipped if the CoreDNS Deployment is scaled to 0. It is also
- *   skipped if a CoreDNS PodDisruptionBudget has no integer minAvailable, the only form that supports DaemonSets.
+ *   skipped if a CoreDNS PodDisruptionBudget lacks an integer minAvailable. Such a budget cannot cover DaemonSet pods.
  */
 function isExpected({ step }: OwnedObject, live: Objects): boolean {
     if (step.startsWith("metrics-server-")) {
@@ -82,8 +82,8 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
     const { annotations = {} } = live.metadata;
     const edits = editsOf(object, live).map((edit) => ({ ...edit, name: fieldName(edit.path) }));
     const outermost = edits.filter(({ name }) => !edits.some((other) => name.startsWith(`${other.name}.`)));
-    // `editsOf` finds edits by their field manager. Scaling a workload to 0 leaves spec.replicas without one, so check
-    // for that separately.
+    // Check separately for a workload that was scaled to 0. `editsOf` misses that edit, because Kubernetes records no
+    // field manager for it.
     const hasReplicas =
         object.manifest.spec?.replicas !== undefined || (manager === fieldManager && !object.allowsEdits);
     const isStopped = hasReplicas && live.spec?.replicas === 0;

@@ -40,8 +40,8 @@ addon_stays_ready() {
   addon_is_ready "$@"
 }
 
-# addon_is_ready KIND NAMESPACE NAME: succeeds if a pod of the workload's current version is ready. It also succeeds if
-# no such pod is on a Ready node, because there is then nothing to check. This happens before a CNI is installed.
+# addon_is_ready KIND NAMESPACE NAME: succeeds if the workload has an up-to-date pod that is ready.
+# Also succeeds if no Ready node has an up-to-date pod to check. For example, no node is Ready until a CNI is installed.
 addon_is_ready() {
   local status generation observed desired updated selector manual nodes is_early=0
   status=$(kubectl --namespace "$2" get "$1" "$3" --output \

@@ -3,7 +3,7 @@
 # MAY_BE_BOOTING is true if this `pulumi up` may have just created the machine.
 : "${MAY_BE_BOOTING:?}"
 
-# How long to wait for sshd to answer, and then how long to wait for it to accept the login.
+# The timeout for each of two waits: first for sshd to answer, then for the login to succeed.
 readonly boot_seconds=300
 
 # sshd may start before cloud-init has installed the host key and the user, so a rejected login is retried if the
