@@ -5,8 +5,9 @@ const { ComponentProvider } = require("@pulumi/pulumi/provider/experimental");
 require("../scripts/runInOnePiece")(module, "index.ts");
 
 /*
- * Keeps the component's outputs pending if its arguments are invalid, because rejected outputs would make the Pulumi
- * SDK print a confusing serialization error. The provider below gets the validation error by awaiting `accepted()`.
+ * Avoids the confusing serialization error that the Pulumi SDK prints when an output's promise is rejected. If the
+ * arguments are invalid, this subclass's outputs never resolve. The provider below gets the validation error from
+ * `accepted()` instead.
  */
 class KubeadmCluster extends module.exports.KubeadmCluster {
     accepted() {

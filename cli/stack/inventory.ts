@@ -21,8 +21,8 @@ export interface Inventory {
 }
 
 /**
- * Lists the Kubernetes objects and node settings that the cluster should have. They are read from component inputs in
- * the Pulumi state, so this also works for stacks deployed by older versions of pulumi-kubeadm.
+ * Lists the Kubernetes objects and node settings that the cluster should have. The source is the component inputs in
+ * the Pulumi state, because even stacks deployed by older versions of pulumi-kubeadm have those inputs.
  */
 export function inventoryOf(cluster: Cluster, resources: readonly ExportedResource[]): Inventory {
     const { prefix, facts, nodes } = cluster;

@@ -44,8 +44,8 @@ has_started() {
   return 1
 }
 
-# Writes the current member list as etcd's initial cluster, if the member has no data yet. Without the list, etcd would
-# bootstrap a separate cluster. It is called repeatedly, because the list can change while etcd starts.
+# Sets etcd's initial-cluster to the current member list, so that a member without data does not bootstrap a separate
+# cluster. This function is called repeatedly, because the list can change while etcd starts.
 update_initial_cluster() {
   local list members
   [[ ! -e $data_folder/member/wal ]] || return 0

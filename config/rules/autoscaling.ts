@@ -12,10 +12,7 @@ export function autoscalingRules({ workerPools, platform }: ClusterConfig, { aut
     );
 }
 
-/**
- * Validates one autoscaling pool. `platform` is undefined if the platform supports autoscaling. Otherwise it is the
- * platform's name, for the error message.
- */
+/** Validates one autoscaling pool. Pass a name in `platform` only to report that this platform cannot autoscale. */
 function problems(key: string, { autoscaling, labels }: WorkerPool, platform: string | undefined): string[] {
     const { min, max } = autoscaling ?? { min: 0, max: 0 };
     return [

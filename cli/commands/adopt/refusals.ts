@@ -186,8 +186,8 @@ function machineRefusals(machine: SeenMachine): string[] {
 
 function containerdRefusals(machine: SeenMachine): string[] {
     const settings = containerdSettings(entry(machine, "containerd"));
-    // Skip the checks if pulumi-kubeadm itself configured containerd on this machine earlier. Adoption keeps all such
-    // settings, because they come from the `containerd` config key or from files that it does not touch.
+    // A containerd that pulumi-kubeadm has already configured needs no checks, because adoption keeps its settings.
+    // Those settings come from the `containerd` config key, or from files that adoption does not change.
     if (hasOurContainerd(machine)) {
         return [];
     }

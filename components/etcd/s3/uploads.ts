@@ -37,8 +37,8 @@ export class SnapshotUploads extends pulumi.ComponentResource {
             const values = {
                 NODE: machine.name,
                 UPLOAD_SCRIPT: key.apply((text) => uploadCommand(machine.name, destination, text)),
-                // The install script tests an upload, and retries it for this long. An IAM role gets more time, because
-                // its new policy has to propagate first.
+                // How long the install script retries its test upload. Without S3 credentials, the machine uses its IAM
+                // role, whose new policy needs time to take effect.
                 PATIENCE_SECONDS: login === undefined ? 120 : 5,
             };
             reversibleStep(

@@ -4,8 +4,8 @@
 readonly keepalived_config=/etc/keepalived/keepalived.conf
 # A copy of the keepalived configuration that was last applied.
 readonly address_config=/usr/local/lib/pulumi-kubeadm/keepalived.conf
-# A reference count: this file has one line for each Pulumi resource that uses keepalived on this machine. When Pulumi
-# replaces such a resource, the new one's line keeps keepalived running while the old one is deleted.
+# This file has one line for each Pulumi resource that uses keepalived on this machine. keepalived is stopped only when
+# no line is left, so replacing a resource does not interrupt keepalived.
 readonly address_shares=/usr/local/lib/pulumi-kubeadm/keepalived
 
 shares_address() {

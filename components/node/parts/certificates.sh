@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
 # Renews a control plane's kubeadm certificates before they expire, and reissues them when their SANs change.
 : "${RENEW_BEFORE_DAYS:?}" "${CERT_SANS[@]:?}" "${ETCD_CERT_SANS[@]-}"
-# The date of the latest certificate renewal. The script never reads it. When a renewal is due, the date changes, which
-# makes Pulumi rerun the script.
+# RENEWAL exists only to make Pulumi rerun this script: its value changes whenever the certificates are due for renewal.
 : "${RENEWAL?}"
 : "${state_folder:?}" "${log_file?}" "${manifests:?}" "${described:?}" "${restart_mark:?}"
 
@@ -46,8 +45,8 @@ reissue_missing_certificates() {
   done
 }
 
-# Reissues etcd's certificates if their extra SANs changed. They are generated in another folder and then moved into
-# place, because a running etcd rereads them for each new connection.
+# Reissues etcd's certificates if their extra SANs changed. A running etcd rereads the certificate files for each new
+# connection, so the new files are generated in another folder and then moved into place.
 reconcile_etcd_sans() {
   local name record=$state_folder/etcd-cert-sans folder=$state_folder/new-certificates kind=$'\nkind: ClusterConfiguration\n'
   [[ $(cat "$record" 2>/dev/null || true) != "${ETCD_CERT_SANS[*]}" ]] || return 0

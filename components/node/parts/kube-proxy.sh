@@ -28,9 +28,9 @@ recorded_kube_proxy_mode() {
   ! is_member || kube_proxy_config | sed --quiet 's/^mode: //p'
 }
 
-# Prints why kube-proxy cannot use nftables mode; prints nothing if it can. Kubernetes supports the mode before 1.37,
-# but those kube-proxy images crash if the host has nft 1.1.3 or newer. Also, kubeadm before 1.37 cannot apply the
-# kube-proxy patch that write_rules_probe writes.
+# Prints why kube-proxy cannot use nftables mode; prints nothing if it can. Kubernetes 1.37 is the minimum because:
+# - older kube-proxy images crash in this mode if the host has nft 1.1.3 or newer;
+# - older kubeadm versions cannot apply the patch from write_rules_probe.
 reason_for_iptables() {
   if is_older "$KUBERNETES_VERSION" 1.37; then
     echo "nftables mode needs Kubernetes 1.37 or newer"

@@ -101,7 +101,7 @@ export interface LocalPlatformArgs {
     readonly controlPlaneEndpoint: string;
     /** Id of the cluster's last etcd restore; empty if there was none. */
     readonly origin: string;
-    /** A marker resource that is replaced whenever an etcd snapshot is restored. All machines depend on it. */
+    /** Makes an etcd restore rebuild the machines: they all depend on this resource, and each restore replaces it. */
     readonly data: pulumi.Resource;
     /** The names of the resources in the Pulumi state. */
     readonly existingResources: ReadonlySet<string>;
