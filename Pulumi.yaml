@@ -179,7 +179,7 @@ config:
     description: "Version of the key that encrypts Secrets in etcd: 0 disables encryption, and raising the number rotates the key; for example 1"
     default: ""
   kubeconfigs:
-    description: "Additional kubeconfigs that you can revoke, by name; for example {shop: {role: edit, namespaces: [shop], days: 90}}"
+    description: "Additional, revocable kubeconfigs, as a map of name to settings; for example {shop: {role: edit, namespaces: [shop], days: 90}}"
     default: ""
   adminOutputs:
     description: Whether the stack outputs include the administrator's kubeconfig, the SSH keys and the credentials for snapshots; for example false

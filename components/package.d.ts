@@ -48,8 +48,8 @@ export interface KubeadmClusterArgs {
     workerPools?: pulumi.Input<Record<string, any>>;
     /**
      * Names of machines to replace: nodes, etcd members, load balancers, or the machine that runs kubectl (`admin`
-     * or `bastion`). A machine is replaced once, when you add its name. This works only after the cluster's first
-     * `pulumi up` has completed.
+     * or `bastion`). A machine is replaced once, when you add its name. The list is ignored until the cluster's
+     * first `pulumi up` has completed.
      */
     replace?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -58,8 +58,8 @@ export interface KubeadmClusterArgs {
      */
     deletionProtection?: pulumi.Input<boolean>;
     /**
-     * Confirms changes that would otherwise be refused because they lose data. Each entry allows one deletion and
-     * names what is lost, such as a pool, a node or a private key.
+     * Confirms changes that would otherwise be refused because they lose data. List the name of what you agree to
+     * lose, such as a pool, a node or a private key. Each entry allows one deletion.
      */
     confirmDeletion?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -254,8 +254,8 @@ export interface KubeadmClusterArgs {
      */
     encryptionKeyVersion?: pulumi.Input<number>;
     /**
-     * Additional kubeconfigs that you can revoke, by name. Each has a `role`, and optionally `namespaces` and a
-     * lifetime in `days`.
+     * Additional, revocable kubeconfigs, as a map of name to settings. Each has a `role`, and optionally
+     * `namespaces` and a lifetime in `days`.
      */
     kubeconfigs?: pulumi.Input<Record<string, any>>;
     /**
@@ -326,8 +326,8 @@ export interface KubeadmClusterArgs {
     renewCertificatesBefore?: pulumi.Input<number>;
     /**
      * Scheduled snapshots on each etcd member: `every` is the interval (5m to 24h, or `never`), and `keep` is how
-     * many are kept (1 to 1000, including unscheduled snapshots). Set `to`, `endpoint`, `region` and `ca` to
-     * upload them to S3.
+     * many are kept (1 to 1000, including unscheduled snapshots). The fields `to`, `endpoint`, `region` and `ca`
+     * configure S3 uploads.
      * @default {every: 6h, keep: 28}
      */
     etcdSnapshots?: pulumi.Input<Record<string, any>>;
@@ -361,8 +361,8 @@ export interface KubeadmClusterArgs {
     hosts: Record<string, KubeadmHost>;
     /**
      * Virtual IP for the API server: an unused address in the machines' network. It fails over between
-     * `load-balancer` and `load-balancer-2`. If `hosts` lists an `admin` machine instead of load balancers, it
-     * fails over between the control planes.
+     * `load-balancer` and `load-balancer-2`. If `hosts` lists an `admin` machine instead of load balancers, the
+     * address fails over between the control planes.
      */
     virtualAddress?: pulumi.Input<string>;
     /**
@@ -434,8 +434,9 @@ export interface MachineUserDataArgs {
     revision?: 1 | 2;
 }
 /**
- * Returns cloud-init user data, which nearly all clouds and images accept. The new machine gets the given host key, a user `admin`
- * who logs in with `loginKey`, and the packages that a node needs. Secret, because it contains the private host key.
+ * Returns cloud-init user data, which nearly all clouds and images accept. The new machine gets the given host key, a
+ * user `admin` who logs in with `loginKey`, and the packages that a node needs. The result contains the private host
+ * key, and is therefore a Pulumi secret.
  */
 export declare function machineUserData({ name, hostKey, loginKey, revision }: MachineUserDataArgs): pulumi.Output<string>;
 export {};
