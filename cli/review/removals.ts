@@ -22,7 +22,7 @@ export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly E
         ...deleted.filter((urn) => platformMachineTypes.test(typeOf(urn))).map(platformMachineOf),
     ];
     const names = new Set([
-        // A deleted component resource is not a removal if its node is still declared. Older pulumi-kubeadm versions
+        // Skip nodes that are still configured, even if their component is deleted. Older pulumi-kubeadm versions
         // had a component per worker, and newer ones delete that component but keep the worker.
         ...components.filter((name) => !declared.includes(name)),
         ...nodesWith(cluster.steps, "delete", ["admit"]),

@@ -169,8 +169,8 @@ function quorumRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses to remove nodes while the admin machine, on which this program runs kubectl, is replaced or gets a new SSH
- * login. To drain the nodes, Pulumi would use the outdated SSH connection saved in its state.
+ * Refuses an update that both removes nodes and changes the admin machine (the host on which kubectl runs).
+ * Such an update would fail, because Pulumi drains the nodes through the outdated SSH connection saved in its state.
  */
 function adminRules(before: Cluster, after: Cluster): string[] {
     const machine = changedAdmin(before, after);

@@ -58,9 +58,9 @@ function newKeyRules(from: Rotation | undefined, after: ClusterFacts, newKey: nu
 }
 
 /**
- * The key rotation phases that the user may switch to. The order is `trust`, `sign`, `finish`, and machines must never
+ * The phases of a CA rotation that the user may switch to. The order is `trust`, `sign`, `finish`. Machines must never
  * be more than one phase apart. An interrupted switch must therefore be completed or undone before any other switch.
- * The switch from `sign` to `finish` can never be undone.
+ * The exception is a switch to `finish`, which can only be completed.
  */
 function allowedPhases(saved: RotationRecord | undefined, isComplete: boolean): Rotation[] {
     const current = saved?.to ?? neverRotated;

@@ -11,8 +11,8 @@ import { sysctlScripts } from "../node/sysctls";
 import type { Revision } from "./revisions";
 
 /**
- * Checks the machine and downloads the node software. The software is installed right away on a new machine, but only
- * later, by `reconfigureRuns`, on a running node.
+ * Checks the machine and downloads the node software. On a new machine, also installs the software. On a running node,
+ * the installation is left to `reconfigureRuns`.
  */
 export function prepareRun(args: NodeArgs): RemoteRun {
     const values = { ...prepareValues(args), ...podNetworkValues(args) };

@@ -51,7 +51,7 @@ function contentProblem(content: string, isJsonPatch: boolean): string | undefin
         }
         return documents.length > 0 && documents.every((document) => isMap(document.contents))
             ? undefined
-            : "has no fields to patch; provide a map of fields, or, for a JSON patch, add +json before the file extension";
+            : "is empty or not a map; provide a map of fields, or name a JSON patch like etcd+json.yaml";
     } catch (error) {
         return `does not parse: ${messageOf(error)}`;
     }

@@ -18,7 +18,7 @@ main() {
   put_parameter "$token" >/dev/null || {
     revoke "bootstrap-token-${token%.*}"
     fail "the token could not be written to the SSM parameter $PARAMETER" "see the response above; the control plane's IAM role lacks permission, or SSM is unreachable" \
-      "check that the role allows ssm:PutParameter, and the route to the SSM endpoint"
+      "check that the role allows ssm:PutParameter, and that the SSM endpoint is reachable"
   }
   revoke_earlier
 }

@@ -16,16 +16,16 @@ describe("patches", () => {
             title: "a patch is empty",
             given: { patches: { "etcd0.yaml": "# later" } },
             expected: [
-                "patches: etcd0.yaml has no fields to patch; provide a map of fields, " +
-                    "or, for a JSON patch, add +json before the file extension",
+                "patches: etcd0.yaml is empty or not a map; provide a map of fields, " +
+                    "or name a JSON patch like etcd+json.yaml",
             ],
         },
         {
             title: "a JSON patch is named as a merge patch",
             given: { patches: { "etcd0+merge.yaml": "[{op: remove, path: /spec/priority}]" } },
             expected: [
-                "patches: etcd0+merge.yaml has no fields to patch; provide a map of fields, " +
-                    "or, for a JSON patch, add +json before the file extension",
+                "patches: etcd0+merge.yaml is empty or not a map; provide a map of fields, " +
+                    "or name a JSON patch like etcd+json.yaml",
             ],
         },
         ...["{}", "[]", "[{op: ad, path: /spec}]", "[{op: add}]", "[a]"].map((patch) => ({
