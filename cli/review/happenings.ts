@@ -8,7 +8,7 @@ import { isOptionalAddon, optionalAddonChanges } from "./optionalAddons";
 import { machineOf, nameOf, parentOf, type Preview, type Step, typeOf } from "./preview";
 import { unannouncedRemovals } from "./removals";
 import { reruns } from "./reruns";
-import { awsChanges, otherChanges, type ResourceChange } from "./resources";
+import { awsChanges, otherChanges, type ResourceChange, unannouncedRefreshes } from "./resources";
 import { inUpdateOrder } from "./updateOrder";
 
 /** One numbered line of a review: a change, and the machines or resources that it applies to. */
@@ -60,6 +60,7 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
             noticed,
         })),
         ...awsChanges(preview.steps).map(resourceHappening),
+        ...unannouncedRefreshes(preview.steps, effects).map(happeningOf),
         ...[...removals, ...unannouncedRemovals(preview, removals)].map(happeningOf),
     ];
 }

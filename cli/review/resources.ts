@@ -1,3 +1,5 @@
+import { affectedPools, instanceRefresh } from "../../components/changes/poolInstances";
+import type { Effect } from "../../config/effects";
 import { byNumber } from "./names";
 import { nameOf, type Step, typeOf } from "./preview";
 
@@ -18,6 +20,20 @@ const descriptions: Readonly<Record<string, string>> = {
 /** Planned changes to the cluster's AWS resources. */
 export function awsChanges(steps: readonly Step[]): ResourceChange[] {
     return byOperation(steps.filter(({ op, urn }) => op in descriptions && typeOf(urn).startsWith("aws:")));
+}
+
+/**
+ * Finds instance refreshes that the program did not announce. Any change of a pool's launch template starts one, even
+ * if the cause is only a new release of pulumi-kubeadm.
+ */
+export function unannouncedRefreshes(steps: readonly Step[], announced: readonly Effect[]): Effect[] {
+    const known = announced.flatMap(affectedPools);
+    const pools = steps
+        .filter(({ urn }) => typeOf(urn) === "aws:ec2/launchTemplate:LaunchTemplate")
+        .filter(({ op }) => op === "update" || op === "replace")
+        .map(({ urn }) => nameOf(urn))
+        .filter((pool) => !known.includes(pool));
+    return instanceRefresh(pools.sort(byNumber), "");
 }
 
 /**

@@ -19,7 +19,7 @@ import { enforcesBaseline } from "../../config/hardening";
 import { setsServingCertificate } from "../../config/kubeletCertificates";
 import { adoptionEffects } from "./adoption";
 import { rotationEffects } from "./rotation";
-import { dataLoss } from "./dataLoss";
+import { instanceRefresh, instancesOf } from "./poolInstances";
 import { changesKubeletFlags, kubeletFlagEffects } from "./registration";
 import { removalEffects } from "./removalEffects";
 import { encryptionEffects } from "./encryption";
@@ -115,10 +115,6 @@ function onRemainingNodes(before: ClusterFacts, after: ClusterFacts, change: Cha
  */
 function apiServerRestart(before: ClusterFacts, after: ClusterFacts): Pick<Impact, "api"> {
     return { api: staying(before.controlPlaneNodes, after.controlPlaneNodes).length > 1 ? "pause" : "outage" };
-}
-
-function instanceRefresh(pools: readonly string[], key: string, text = instanceRefreshText): Effect[] {
-    return effectOn(instancesOf(pools), { text, ...dataLoss("worker", "deleted") }, key);
 }
 
 function removals(before: ClusterFacts, after: ClusterFacts): Effect[] {
@@ -339,9 +335,4 @@ function workerRenewalEffects(before: ClusterFacts, after: ClusterFacts): Effect
 
 function staying(before: readonly string[], after: readonly string[]): string[] {
     return after.filter((name) => before.includes(name));
-}
-
-/** The text that a preview shows in place of node names for autoscaling pools, such as "instances of gpu, spot". */
-function instancesOf(pools: readonly string[]): string[] {
-    return pools.length === 0 ? [] : [`instances of ${pools.join(", ")}`];
 }

@@ -1,4 +1,7 @@
 import assert from "node:assert/strict";
+import { readPreview } from "../../cli/review/preview";
+import { reviewOf } from "../../cli/review/review";
+import { text } from "../../cli/review/text";
 import { EventLog } from "../e2e/support/events";
 import {
     firstRelease,
@@ -10,6 +13,7 @@ import {
 import { withStackOf } from "./support/earlierStack";
 import { up } from "./support/mistakes";
 import { requireEngine } from "./support/requireEngine";
+import type { StandInStack } from "./support/standInStack";
 
 const releases = [
     { commit: firstRelease, gains: "dev-pki-encryption-seed" },
@@ -59,3 +63,29 @@ for (const { commit, gains, hasCurrentFormat, updates = "worker-1-admit" } of re
         });
     });
 }
+
+describe(`an AWS stack of commit ${previousRelease}`, () => {
+    const config = {
+        platform: "aws",
+        controlPlaneNodes: 1,
+        workerNodes: 1,
+        awsZones: ["eu-central-1a", "eu-central-1b"],
+        awsAllowedCidrs: ["203.0.113.7/32"],
+        workerPools: { batch: { autoscaling: { min: 1, max: 3 } } },
+    };
+
+    it("keeps its named instances, and its review warns of the instance refresh", function () {
+        requireEngine(this);
+        const update = (stack: StandInStack): void => {
+            const review = text(reviewOf("dev", readPreview(stack.preview(config))));
+            stack.up(config);
+
+            assert.match(review, /instances of batch: AWS replaces the instances .*CANNOT BE UNDONE/);
+            assert.deepEqual(
+                stack.log().filter((line) => / (Instance|LaunchTemplate) |^end .*-admit$/.test(line)),
+                ["change LaunchTemplate batch"],
+            );
+        };
+        withStackOf(previousRelease, this, update, config);
+    });
+});

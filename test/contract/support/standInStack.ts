@@ -22,10 +22,12 @@ export class StandInStack {
     said = "";
     private readonly folder = mkdtempSync(join(tmpdir(), "stand-in-stack-"));
     private readonly file = join(this.folder, "Pulumi.dev.yaml");
-    private readonly environment = engineEnvironment(this.folder, ["command"]);
+    private readonly environment: Readonly<Record<string, string>>;
     private readonly salt: string;
 
-    constructor() {
+    constructor(plugins: readonly string[] = ["command"]) {
+        this.environment = engineEnvironment(this.folder, plugins);
+        writeFileSync(join(this.folder, "image"), "ami-1");
         copyFileSync(join(project, "Pulumi.yaml"), join(this.folder, "Pulumi.yaml"));
         this.run(this.folder, "stack", "init", "dev");
         this.salt = readFileSync(this.file, "utf8");
