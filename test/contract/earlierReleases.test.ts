@@ -20,7 +20,7 @@ const releases = [
     { commit: previousRelease, gains: "dev-state-record" },
     { commit: secondFormatRelease, gains: "worker-rollout" },
     { commit: thirdFormatRelease, updates: "dev-state-record" },
-    { commit: fourthFormatRelease, hasCurrentFormat: true },
+    { commit: fourthFormatRelease, updates: "dev-state-record", hasCurrentFormat: true },
 ];
 
 /** Resources of a worker that the pool's rollout has superseded. Deleting them runs nothing. */
