@@ -9,7 +9,7 @@ import { machineOf, nameOf, parentOf, type Preview, type Step, typeOf } from "./
 import { unannouncedRemovals } from "./removals";
 import { reruns } from "./reruns";
 import { awsChanges, otherChanges, type ResourceChange, unannouncedRefreshes } from "./resources";
-import { inUpdateOrder } from "./updateOrder";
+import { inUpdateOrder, kindOf } from "./updateOrder";
 
 /** One numbered line of a review: a change, and the machines or resources that it applies to. */
 export interface Happening {
@@ -44,14 +44,18 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
         ({ op, urn }) => op === "create" && typeOf(urn) === "kubeadm:index:LoadBalancer",
     );
     const joining = [...balancers.map(({ urn }) => machineOf(urn)), ...newNodes(preview.steps)].sort(byNumber);
+    const joins = adopts || joining.length === 0 ? [] : [happening(joining, "joins the cluster")];
+    // New workers join before the rollout changes the existing ones.
+    const onlyWorkersJoin = joining.every((name) => kindOf(name) === "worker");
     return [
         ...clusterDeletion(preview.steps),
         ...(adopts ? [] : firstSnapshots(preview.steps)),
         ...inUpdateOrder([
+            ...(onlyWorkersJoin ? joins : []),
             ...announced,
             ...(affectsAllMachines(announced) ? [] : repeatedSteps(preview, announced)),
             ...(adopts ? [] : group(members, "create", "joins etcd as a new member")),
-            ...(adopts || joining.length === 0 ? [] : [happening(joining, "joins the cluster")]),
+            ...(onlyWorkersJoin ? [] : joins),
         ]),
         ...(affectsAllMachines(announced) ? [] : uploadChanges(preview.steps)),
         ...(adopts ? adoptedAddons : addonChanges)(preview.steps),

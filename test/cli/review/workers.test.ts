@@ -59,6 +59,11 @@ const cases: readonly (readonly [string, readonly Step[], readonly string[]])[] 
         ["gpu-3: joins the cluster"],
     ],
     [
+        "a new worker, which joins before another one changes",
+        [command("create", "gpu-3-admit"), rollout("machine=a node=b gpu-1\nmachine=a node=a gpu-2 gpu-3\n")],
+        ["gpu-3: joins the cluster", "gpu-1: its labels and taints are set"],
+    ],
+    [
         "a retried join",
         [command("update", "gpu-2-admit"), command("create", "gpu-2-join"), rollout(current)],
         ["gpu-2: joins the cluster"],
