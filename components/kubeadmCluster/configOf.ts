@@ -65,9 +65,10 @@ const placeholderLogin = { accessKeyId: "known by the update", secretAccessKey: 
 const placeholderKey = "-----BEGIN PRIVATE KEY-----\nknown by the update\n-----END PRIVATE KEY-----\n";
 
 /**
- * Lets validation run in a preview by replacing unknown host fields with placeholders. For an existing host, the
- * placeholder address is its previous address.
- * The placeholder `pendingIdentity` marks a machine as about to be created or replaced. A host gets this mark if:
+ * Replaces unknown host fields with placeholders, so that `hosts` can be validated in a preview. An existing host keeps
+ * its previous address as the placeholder.
+ *
+ * A host's `identity` is set to `pendingIdentity`, meaning that its machine is about to be created or replaced, if:
  * - its `identity` is unknown, or
  * - it has no `identity`, and its address or SSH host key is unknown.
  */

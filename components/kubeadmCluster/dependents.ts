@@ -13,9 +13,8 @@ export function secretDependingOnlyOn(anchor: pulumi.Resource, value: pulumi.Out
 }
 
 /**
- * Keeps Pulumi from deleting the user's resources when a `RemoteScript` reruns. In stacks deployed by older
- * pulumi-kubeadm releases, the user's resources depend on the scripts. With `deleteBeforeReplace` on, replacing a
- * script would also delete the user's resources.
+ * Turns off `deleteBeforeReplace` for each `RemoteScript` that reruns by being replaced. In stacks deployed by older
+ * pulumi-kubeadm releases, the user's resources depend on these scripts, so deleting a script would delete them too.
  */
 export const rerunWithoutDeleting: pulumi.ResourceTransformation = ({ resource, props, opts }) =>
     resource instanceof RemoteScript && opts.replaceOnChanges?.includes("stdin") === true

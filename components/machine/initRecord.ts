@@ -20,8 +20,8 @@ export interface InitRecordArgs extends Pick<RemoteScriptArgs, "script" | "value
 /**
  * Declares the resource that initializes the cluster or etcd, exactly once.
  *
- * After initialization, `dependsOn` is empty. Otherwise, replacing a machine could cause a dependency cycle:
- * this resource -> the new machine -> an existing machine -> this resource.
+ * Once initialization is done, the resource has no `dependsOn`. If it kept depending on machines, replacing one of them
+ * could cause a dependency cycle: this resource -> the new machine -> an existing machine -> this resource.
  */
 export function initRecord(
     name: string,

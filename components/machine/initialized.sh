@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Fails with an explanation, so that the cluster is never initialized twice.
-# Once the cluster exists, initRecord.ts replaces the init script with this guard. The guard runs only if the resource
-# that initialized the cluster is missing from the Pulumi state.
+# Prevents a second initialization of the cluster, by always failing with an explanation.
+# Once the cluster exists, initRecord.ts declares the init resource with this script instead of the real init script.
+# Pulumi runs it only if that resource has gone missing from the Pulumi state.
 
 main() {
   phase "checking whether the Pulumi state records the cluster's initialization"

@@ -17,8 +17,8 @@ export interface LocalScriptArgs {
      */
     readonly onUpdate?: "run";
     /**
-     * If true, deleting the resource uses the latest `script` and `values` instead of the original ones. Changing
-     * either input then clears `stdout`, but does not run the script. @default false
+     * If true, the `delete` action uses the current `script` and `values`, not those the resource was created with.
+     * As a side effect, changing either input clears `stdout`, although the script does not run. @default false
      */
     readonly deletesWithLatest?: boolean;
     /**

@@ -11,8 +11,8 @@ export interface ProgramStepArgs extends Pick<local.CommandArgs, "stdin" | "dele
     /** `run` is called again when any of these values changes. */
     readonly triggers: readonly pulumi.Input<string>[];
     /**
-     * The outputs that `run` reads. Pulumi creates this resource only after they have resolved. Waiting for them inside
-     * `run` could exhaust Pulumi's `--parallel` limit and block the resources that produce those outputs.
+     * The Pulumi outputs that `run` reads. This resource is created only after they have resolved. If `run` waited for
+     * them instead, it would hold one of Pulumi's `--parallel` slots, and could block the resources that produce them.
      */
     readonly reads?: unknown;
     /** The function to call when this resource is created or replaced. Its result becomes the `stdout` output. */

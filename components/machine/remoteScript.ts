@@ -45,8 +45,8 @@ export class RemoteScript extends remote.Command {
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
         const stdin = pulumi.secret(stdinOf(args));
         const followed = args.follows === undefined ? [] : [args.follows];
-        // To keep previews short, the triggers are made secret if `args.follows` is set: a secret's diff is one line.
-        // Do not use Pulumi's `hideDiffs` option instead, because the preview would then print all other inputs.
+        // If `args.follows` is set, the triggers are marked secret below. That only keeps previews short: Pulumi shows
+        // a changed secret as one line. The `hideDiffs` option does not help: Pulumi would print all other inputs.
         const triggers = [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== "");
         super(
             name,
@@ -93,8 +93,8 @@ export class RemoteScript extends remote.Command {
  * Returns a resource's ID for use in a Command's `triggers`. The result carries no Pulumi dependency, so the caller
  * must add the resource to `dependsOn`.
  *
- * A dependency in `triggers` would clutter the preview: a delete-before-replace of the resource would delete the
- * Command too, and Pulumi would print all of the Command's inputs.
+ * Dropping the dependency keeps previews short. With it, a delete-before-replace of the resource would also delete the
+ * Command, and the preview would print all of the Command's inputs.
  */
 export function idAsTrigger({ id }: pulumi.CustomResource): pulumi.Output<string> {
     return withoutDependencies(id);

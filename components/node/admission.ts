@@ -8,11 +8,11 @@ export interface Admission {
 }
 
 /**
- * Returns `recorded`, the Admission from the last successful `pulumi up`, if it is for the same machine. Otherwise
- * returns a new one dated `now`.
+ * Returns the Admission for the machine with the ID `machine`. Reuses `recorded`, which the last successful `pulumi up`
+ * saved, if it is for the same machine. Otherwise returns a new Admission dated `now`.
  *
- * A failed `pulumi up` saves no Admission. The retry therefore gets a new timestamp, which makes Pulumi create the
- * machine's bootstrap token again.
+ * A failed `pulumi up` saves no Admission, so a retry gets a new timestamp. The timestamp is an input of admit.sh, so
+ * Pulumi reruns that script, which renews the machine's bootstrap token.
  */
 export function admissionOf(recorded: Admission | undefined, machine: string, now: string, keyVersion = 0): Admission {
     return recorded?.machine === machine

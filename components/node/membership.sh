@@ -6,8 +6,8 @@ ready_limit_seconds=300
 
 main() {
   one_at_a_time
-  # The argument `update` means that only the SSH settings changed, so there is nothing to do. A change to this script
-  # or its variables replaces the Command resource instead.
+  # Pulumi passes `update` only when the SSH settings changed, so there is nothing to do. When this script or its
+  # variables change, Pulumi replaces the resource and passes `create`.
   [[ ${1:-} != update ]] || return 0
   wait_for_api
   phase "setting labels and taints"

@@ -44,8 +44,8 @@ export interface InitArgs {
 /** The Pulumi dependencies of the resources that join a machine to the cluster. */
 export interface JoinArgs {
     /**
-     * Lets an etcd snapshot restore skip draining and removing this node, since the old cluster is discarded anyway.
-     * A restore deletes this marker, which is the `deletedWith` of the node's admit resource. See cluster/restore.ts.
+     * A placeholder resource that Pulumi deletes during an etcd snapshot restore. The resource that drains and removes
+     * this node names it as `deletedWith`, so a restore skips the drain and the removal. See cluster/restore.ts.
      */
     readonly removalMarker: pulumi.Resource;
     /** The cluster-wide steps, such as `kubeadm init`, that must complete before the node joins. */
@@ -124,9 +124,10 @@ export class Node extends pulumi.ComponentResource {
             { length: 22, special: false, upper: false, keepers: { machine: this.args.machine.identity } },
             { parent: this },
         ).result;
-        // On create, `admitted` creates the bootstrap token. On delete, it drains and removes the node. It depends on:
+        // The resource `admitted` creates the bootstrap token. Deleting the resource drains and removes the node.
+        // It depends on:
         // - The sysctls, which must be set before the first pod starts and reverted only after the drain.
-        // - prepare.sh, with stacked etcd. A machine that fails prepare.sh must get no token, or the other control
+        // - prepare.sh, if etcd is stacked. A machine that fails prepare.sh must get no token, or the other control
         //   planes would see the token and wait for that machine to join.
         const preparation = hasEtcd(this.args) ? [this.prepared] : [];
         const admitted = new RemoteScript(

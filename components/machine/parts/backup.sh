@@ -38,7 +38,7 @@ disable_schedule() {
 }
 
 # snapshot_before CHANGE CHECK...: takes an etcd snapshot labelled "before-CHANGE". CHECK... is a health check command.
-# An unhealthy member gets no snapshot, because a failed snapshot would block the member's repair.
+# If CHECK fails, no snapshot is taken: a failed snapshot would abort the update that might repair the etcd member.
 snapshot_before() {
   if ! "${@:2}" >/dev/null 2>&1; then
     echo "$NODE: the etcd member is not healthy; skipping the snapshot"

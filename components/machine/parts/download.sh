@@ -5,7 +5,7 @@
 
 fetched=/var/cache/pulumi-kubeadm
 
-# download NAME: only prints the path that DOWNLOADS lists for NAME and this machine's architecture.
+# download NAME: prints the URL path listed in DOWNLOADS for NAME and this machine's architecture. Downloads nothing.
 download() {
   printf '%s\n' "${DOWNLOADS[@]}" | awk -v name="$1" -v machine="$(architecture)" '$1 == name && $2 == machine {print $3}'
 }

@@ -4,8 +4,8 @@
 readonly keepalived_config=/etc/keepalived/keepalived.conf
 # A copy of the keepalived configuration that was last applied.
 readonly address_config=/usr/local/lib/pulumi-kubeadm/keepalived.conf
-# This file has one line for each Pulumi resource that uses keepalived on this machine. keepalived is stopped only when
-# no line is left, so replacing a resource does not interrupt keepalived.
+# A reference count: one line for each Pulumi resource that uses keepalived on this machine. keepalived is stopped only
+# when the last line is removed, so it keeps running while Pulumi replaces one of those resources.
 readonly address_shares=/usr/local/lib/pulumi-kubeadm/keepalived
 
 shares_address() {

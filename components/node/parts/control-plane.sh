@@ -45,8 +45,9 @@ remove_earlier_files() {
 }
 
 # Pulls the new control plane images before the old pods are stopped, to keep the outage short. Does nothing if the
-# images come from a local mirror folder. Pull errors from containerd_client are ignored, because an image set by a
-# kubeadm patch may need credentials. The kubelet pulls such an image later.
+# images come from a local mirror folder.
+# Errors from the final `ctr` pulls are ignored: an image set by a kubeadm patch may need registry credentials, which
+# `ctr` does not have. The kubelet pulls such an image later.
 pull_images() {
   local image missing
   [[ $MIRROR != file://* || $CONFIG == *$'\nimageRepository: '* ]] || return 0

@@ -20,9 +20,9 @@ edited_objects() {
       NF > 1 && $1 !~ /^(kubeadm|kubectl-rollout)$/ && $2 !~ /^."f:(replicas|trafficDistribution)":...$/ && !seen[object]++ { print object }'
 }
 
-# Backs up a manually edited Corefile. kubeadm overlooks some edits, such as a changed upstream DNS server, and
-# overwrites them. The backup is stored in an annotation, so that any control plane can restore it after an
-# interruption.
+# Backs up a manually edited Corefile, because kubeadm fails to detect some edits (such as a changed upstream DNS
+# server) and overwrites them. The backup is an annotation on the kubeadm-config ConfigMap, so that any control plane
+# can restore it if this run is interrupted.
 save_corefile() {
   local edited data
   edited=$(edited_objects configmap/coredns deployment/coredns)

@@ -26,7 +26,7 @@ remove_node() {
     release_volumes
   fi
   # Create a one-week join token, so that the machine can rejoin if the user abandons this removal halfway.
-  # The token's description must not be just the node name, or join-turn.sh would think that the node is joining.
+  # Its description starts with "leaving", because join-turn.sh treats a bare node name as a join in progress.
   TOKEN_MINUTES=10080 mint_token "$TOKEN_ID" "$TOKEN_SECRET" "leaving $NODE"
   # Delete the Node before the etcd member, so that an interruption between the two can be repaired: join.sh rejoins a
   # machine only if its Node is missing.

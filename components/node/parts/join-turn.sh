@@ -3,9 +3,9 @@
 
 turn_limit_seconds=900
 
-# Waits until no other control plane is joining, because etcd accepts only one new member at a time. Relying on
-# kubeadm's retries would be unsafe: when etcd restarts and replays its log, it can apply a "member add" that it had
-# rejected. It then lists a member that does not exist.
+# Waits until no other control plane is joining, because etcd accepts only one new member at a time.
+# Letting kubeadm retry a rejected "member add" would be unsafe. When etcd later restarts and replays its log, it can
+# apply the rejected request after all, and then lists a member that does not exist.
 wait_for_turn() {
   phase "waiting until no other control plane is joining"
   open_pool_lock

@@ -32,7 +32,8 @@ reconcile_kubelet() {
   rm --recursive --force "$kubelet_flags_before" "$kubelet_mark" "$kubelet_before"
 }
 
-# Whether kubeletExtraArgs has ever been set for this node. If not, kubelet flags added by hand are kept.
+# Whether pulumi-kubeadm manages this node's kubelet flags. It does once kubeletExtraArgs has been set for the node, or
+# convert-node.sh has taken the node over. Until then, kubelet flags added by hand are kept.
 manages_kubelet_flags() {
   [[ -e $state_folder/manages-kubelet-flags ]]
 }

@@ -34,8 +34,8 @@ wait_for_quorum() {
       "repair or replace that machine, then run \`pulumi up\` again"
 }
 
-# True if all configured etcd members can vote, and the other nodes' members are healthy. The count matters because a
-# member is missing while a control plane is being replaced.
+# True if etcd has at least the configured number of voting members, and the other control planes are healthy. Health
+# checks alone would overlook a member that has been removed because its control plane is being replaced.
 quorum_survives_restart() {
   local declared voters others
   others_are_healthy || return 1
