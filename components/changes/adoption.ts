@@ -28,8 +28,8 @@ export function adoptionFacts(
 /**
  * Validates the config key `adoption`.
  *
- * `hasClaims` is true if the stack has already reserved machines. Switching to `adoption: observe` would release and
- * wipe those machines, so the switch is refused.
+ * `hasClaims` is true if this stack already manages some of the machines. Switching to `adoption: observe` is then
+ * refused, because Pulumi would stop managing those machines and wipe them.
  */
 export function adoptionProblems(
     wanted: ClusterConfig["adoption"],
@@ -58,15 +58,15 @@ export function adoptionProblems(
         return ['adoption: this config key is missing; set it to "observe" or "manage" until the adoption is done'];
     }
     const changes = [
-        // Refuse machine changes until adoption is complete. Allow node replacements in a partly adopted cluster
-        // (`isInitialized`), so that a broken machine cannot block the rest of the adoption.
+        // Refuse machine changes until adoption is complete. The exception: once `adoption: manage` has started
+        // (`isInitialized`), nodes may be replaced, so that a broken machine cannot block the rest of the adoption.
         ...machineChanges(before, after, isInitialized ? replacedNodes(before, after) : []),
         ...(keyVersionOf(before) === keyVersionOf(after) ? [] : ["a new encryptionKeyVersion"]),
         ...(after.rotation === undefined ? [] : ["a rotation"]),
     ];
     return changes.map(
         (change) =>
-            `adoption: ${change} must wait until an update with "adoption: manage" has completed; if the cluster itself has changed, run npm stop -- --keep-cluster and adopt it again`,
+            `adoption: ${change} must wait until an update with "adoption: manage" has completed; if the running cluster already has this change, detach the cluster with npm stop -- --keep-cluster and adopt it again`,
     );
 }
 

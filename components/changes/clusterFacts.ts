@@ -118,7 +118,7 @@ export interface ClusterFacts
     readonly restore: Restore;
     /** Names of the auto scaling pools, whose machines join without SSH. */
     readonly autoscalingPools: readonly string[];
-    /** On platform `local`: each `workerPools` node's IP address, as an offset in the subnet (40 for 172.30.0.40). */
+    /** On platform `local`: the host part of the IP address of each node in `workerPools` (40 for 172.30.0.40). */
     readonly hosts: MachineRecords["hosts"];
 }
 

@@ -35,8 +35,8 @@ export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved:
 }
 
 /**
- * Returns the errors in the settings `pki` and `keyAlgorithm`. If the cluster's keys already exist, both settings must
- * match those keys. Otherwise, `pki` must not reuse an old key, and its certificates must be valid now.
+ * Validates the settings `pki` and `keyAlgorithm`. If this update uses existing keys, both settings must match them. If
+ * it creates keys (for a new cluster or a rotation), `pki` must hold no old keys and only currently valid certificates.
  */
 export function keySourceRules(config: KeyConfig, saved: SavedKeys, { record }: KeyPlan, now: Date): string[] {
     const { version } = record?.to ?? neverRotated;

@@ -38,8 +38,8 @@ export function localClaims({ volumes, nodes, mounts }: Storage, node: string): 
         const requirements = (nodeAffinity?.required?.nodeSelectorTerms ?? [])
             .flatMap(({ matchExpressions = [], matchFields = [] }) => [...matchExpressions, ...matchFields])
             .filter(({ operator }) => operator === "In");
-        // A volume is pinned to this Node if its node affinity names the Node. Ignore the label key, because each
-        // node-local CSI driver uses its own.
+        // A volume is pinned to this Node if its node affinity names the Node. Compare only the label values, because
+        // each node-local CSI driver uses a different label key.
         const isPinned = requirements.some(({ values = [] }) =>
             values.some((value) => value === node || value === labels[hostname]),
         );

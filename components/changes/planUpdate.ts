@@ -55,8 +55,8 @@ export async function planUpdate(
         if (after.adoption === undefined) {
             return { ...change, approval: firstApproval };
         }
-        // Lock out any stack that managed this cluster before, by incrementing `serial`, a revision counter stored in
-        // the cluster. `pulumi up` refuses to run if its stack has a lower serial than the cluster.
+        // Another stack may have managed this cluster before. Lock that stack out by incrementing `serial`, a revision
+        // counter stored in the cluster: `pulumi up` refuses to run in a stack whose serial is lower.
         const { serial, conversions } = await verifyAdoption(config, after, given, opts);
         return { ...change, after: { ...after, conversions }, approval: { ...firstApproval, serial: serial + 1 } };
     }

@@ -103,8 +103,8 @@ export function replacementRules(before: Cluster, after: Cluster): string[] {
  */
 export function parallelismRules(before: Cluster, after: Cluster, parallelism: number): string[] {
     const { surges } = platforms[after.platform];
-    // Count only machines that are deleted before their replacement joins. If `surges` is true, new Kubernetes nodes
-    // join first, so only external etcd members count.
+    // Count only machines that are deleted before their replacement joins. On platforms that add the new Kubernetes
+    // node first (`surges`), that applies only to external etcd members.
     const { length } = replacedNodes(before, after).filter((name) => !surges || after.etcdNodes.includes(name));
     return length <= parallelism || isRestored(before, after)
         ? []
@@ -119,8 +119,8 @@ function lossRules(before: Cluster, after: Cluster): string[] {
     const [moved, resized] = [movedNodes(before, after), resizedNodes(before, after)];
     const keyOf = (name: string): string =>
         moved.includes(name) ? "hosts" : resized.includes(name) ? platforms[after.platform].sizeKey : "replace";
-    // During an upgrade, only dead machines may be replaced, because they would otherwise block the upgrade forever.
-    // To mark a machine as dead, the user both changes its `hosts` entry and adds its name to `replace`.
+    // Machines cannot be replaced during an upgrade. Dead machines are exempt, or the upgrade could never finish. To
+    // mark a machine as dead, the user both changes its `hosts` entry and adds its name to `replace`.
     const isLost = (name: string): boolean =>
         moved.includes(name) && after.replace.includes(name) && !before.replace.includes(name);
     const blocked = requested.filter((name) => !isLost(name));

@@ -21,7 +21,9 @@ export function rotationRules(
         ];
     }
     if (before?.rotation !== undefined && saved === undefined) {
-        return ["rotation: the Pulumi state lacks the record of earlier rotations; import the last complete state"];
+        return [
+            "rotation: the Pulumi state lacks the record of earlier rotations; import a backup of the state that has it (docs/tasks/state.md)",
+        ];
     }
     const keys = saved?.encryptionKeys.length ?? 0;
     if (positionOf(wanted) === positionOf(current)) {
@@ -58,9 +60,9 @@ function newKeyRules(from: Rotation | undefined, after: ClusterFacts, newKey: nu
 }
 
 /**
- * The phases of a CA rotation that the user may switch to. The order is `trust`, `sign`, `finish`. Machines must never
- * be more than one phase apart. An interrupted switch must therefore be completed or undone before any other switch.
- * The exception is a switch to `finish`, which can only be completed.
+ * The phases of a key rotation that the user may switch to. The order is `trust`, `sign`, `finish`. Machines must never
+ * be more than one phase apart, so an interrupted switch must be completed or undone before the next one. A switch from
+ * `sign` to `finish` cannot be undone.
  */
 function allowedPhases(saved: RotationRecord | undefined, isComplete: boolean): Rotation[] {
     const current = saved?.to ?? neverRotated;

@@ -64,8 +64,8 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
     throwAll("this change", lost.length === 0 ? [] : [lostKeysProblem(lost)]);
 
     // Each change raises the revision number `serial`, so that outdated copies of the Pulumi state can be rejected.
-    // Enabling `deletionProtection` counts as a change, which invalidates the unprotected copies.
-    // Disabling the protection does not count, so that users can unprotect an unreachable cluster.
+    // Enabling `deletionProtection` counts as a change, so that a copy saved earlier cannot bypass the protection.
+    // Disabling it does not count, so that it can be disabled even while the cluster is unreachable.
     const isChanged =
         configDigest(config, after, state.encryptionSeed, update.releases) !== state.digest ||
         (config.deletionProtection && before.deletionProtection !== true);
@@ -135,9 +135,9 @@ function inspect(
 }
 
 /**
- * Lists the data in the running cluster that the update would lose, such as local volumes on a removed node. If the
- * cluster is unreachable, `pulumi up` assumes the worst, but a preview lists nothing. Previews often run in CI jobs
- * that cannot reach the machines.
+ * Lists the data in the running cluster that the update would lose, such as local volumes on a removed node. If no
+ * machine is reachable, `pulumi up` assumes that such data exists. A preview lists nothing in that case, because
+ * previews often run in CI jobs that cannot reach the machines.
  */
 export function liveDeletions(
     { before, after, state, last }: Omit<Update, "config" | "state"> & { state: Pick<SavedState, "isRestoring"> },

@@ -27,7 +27,8 @@ RECORD
 }
 
 # with_earlier_names OLD_ENTRIES: prints the configured custom node names, as entries such as "db-a=worker-1".
-# Also prints old entries whose node is no longer configured. Removing such a node needs the entry to find its pool.
+# Also keeps the OLD_ENTRIES of nodes that are no longer configured: the script that removes such a node needs its
+# default name to find its pool.
 with_earlier_names() {
   local entry entries=("${NAMES[@]}")
   for entry in $1; do

@@ -30,8 +30,8 @@ refuse_downgrade() {
 }
 
 # Whether all kubelets and API servers run KUBERNETES_VERSION or older.
-# Autoscaled nodes are ignored, because they keep their newer version when an older etcd snapshot is restored.
-# A half-finished upgrade is still detected, because the other nodes are upgraded first.
+# Autoscaled nodes are ignored, because they keep their newer version when an older etcd snapshot is restored. Ignoring
+# them cannot hide a half-finished upgrade, because they are upgraded after the other nodes.
 nothing_is_newer() {
   local kubelets servers
   kubelets=$(kubectl get nodes --selector '!pulumi-kubeadm/pool' \
@@ -72,8 +72,8 @@ refuse_skipped_minor() {
       "set kubernetesVersion to a release of 1.$((oldest + 1)), and run \`pulumi up\` without --target"
 }
 
-# Whether any kubelet runs a version other than KUBERNETES_VERSION. The script may run without an upgrade: Pulumi also
-# reruns it when only the SSH connection changes, for example after the load balancer is replaced.
+# Whether an upgrade is pending, that is, any kubelet runs a version other than KUBERNETES_VERSION. Pulumi also reruns
+# this script when only the SSH connection changes, for example after the load balancer is replaced.
 is_upgrade() {
   local versions
   versions=$(kubectl get nodes --output jsonpath='{range .items[*]}{.status.nodeInfo.kubeletVersion}{"\n"}{end}') || return 0

@@ -89,7 +89,7 @@ function workerPools(args: PhaseArgs): WorkerPool[] {
         });
 }
 
-/** Returns the record of when this machine was allowed to join. For a new machine, the time is that of this update. */
+/** Returns when this machine was allowed to join the cluster: the saved time, or the current time for a new machine. */
 export function admissionOfMachine(
     machine: Machine,
     { admissions, now, keyVersion }: ClusterArgs,

@@ -8,7 +8,7 @@ import { logJoinProgress } from "./joinProgress";
 
 /** The Pulumi resources that must be complete before a node can join the cluster or be updated. */
 export interface JoinOrder extends Omit<JoinArgs, "settlesAfter"> {
-    /** The resources to wait for before using kubectl. Waiting for `dependsOn` implies waiting for these too. */
+    /** The resources to wait for before using kubectl. The resources in `dependsOn` already depend on these. */
     readonly clusterSteps: readonly pulumi.Resource[];
     /** The pre-upgrade checks. No node is disrupted until they have passed and external etcd has been updated. */
     readonly gate: pulumi.Resource;
@@ -31,9 +31,9 @@ export function joinAll(
     { controlPlanes, pools, isUpToDate }: Initialized,
     { gate, runningEtcd, removalMarker, clusterSteps, dependsOn }: JoinOrder,
 ): JoinedNodes {
-    // Returns the resources that a node waits for before it is reconfigured. Nodes take turns by waiting for `step`, a
-    // resource of the previous node. Turns are unnecessary if `kubeadm init` just ran with the current configuration,
-    // because no node needs reconfiguring then.
+    // Returns the resources that a node waits for before it is reconfigured. `step` is a resource of the previous node,
+    // so nodes are reconfigured one after another. `step` is left out if `kubeadm init` just ran with the current
+    // configuration, because no node needs reconfiguring then.
     const after = (step = gate) => [gate, ...runningEtcd, isUpToDate.then((isFinal) => (isFinal ? gate : step))];
     const joined = controlPlanes.map((node, index) => {
         const ahead = controlPlanes[index - 1];

@@ -41,9 +41,9 @@ export function namedKubeconfigs(
         name,
         user: pulumi.interpolate`kubeconfig:${name}:${idOf(name, "granted").hex}`,
     }));
-    // Give each removed kubeconfig a new RandomId. Otherwise re-adding the kubeconfig could reuse the old user name,
-    // and the revoked certificate would work again. Deleting the RandomId is not enough: a failed update skips
-    // deletions.
+    // A kubeconfig's user name contains a RandomId. Replace that ID when the kubeconfig is removed. Otherwise, adding
+    // the kubeconfig back could reuse the user name, and the revoked certificate would work again. Deleting the
+    // RandomId is not enough, because a failed update skips deletions.
     const revoked = [...existingResources]
         .flatMap((resource) => (resource.startsWith(idPrefix) ? resource.slice(idPrefix.length) : []))
         .filter((name) => !entries.some((entry) => entry.name === name))

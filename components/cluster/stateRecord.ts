@@ -41,8 +41,8 @@ export class StateRecord extends pulumi.ComponentResource {
      */
     readonly isCurrent: Promise<boolean>;
     /**
-     * The only resource that the `kubeconfig` output depends on. The anchor is created after the rest of the cluster.
-     * The anchor is never replaced, so it cannot trigger the replacement of a provider that uses the kubeconfig.
+     * The only resource that the `kubeconfig` output depends on. It is created after the rest of the cluster. Because
+     * it is never replaced, it cannot cause Pulumi to replace a provider that uses the kubeconfig.
      */
     readonly anchor: pulumi.Resource;
 

@@ -44,8 +44,8 @@ export async function applyManifests(
     const before = records.find((each) => each.name === name);
     const record = { name, objects: before?.objects ?? [], retainedKinds };
     const dropped = without(record.objects, objects);
-    // Only the first installation makes the add-on's IngressClass or StorageClass the cluster's default. If someone has
-    // deleted the class, treat this run as a first installation, so the recreated class can become the default.
+    // The addon's IngressClass or StorageClass is made the cluster's default only while `isInstalled` is false. Reset
+    // that flag if someone has deleted the class, so that the recreated class can become the default again.
     const hasClass = defaultClass === undefined || classes.some(({ metadata }) => metadata.name === defaultClass.name);
     const isInstalled = before?.isInstalled === true && hasClass;
     await api.saveRecord({ ...record, objects: [...objects, ...dropped], isInstalled });

@@ -60,8 +60,9 @@ export function pendingReason(live: KubernetesObject): string | undefined {
 }
 
 /**
- * Returns the down or cordoned nodes, if their absence can explain why the workloads are not ready. For example, two
- * such nodes explain up to two missing pods per workload. Returns [] if any workload has no available pod.
+ * Returns the nodes that are down or cordoned, if they are the likely reason why the `pending` workloads are not ready.
+ * That is assumed if each workload has at least one available pod, and lacks at most one pod per such node. Otherwise
+ * returns [].
  */
 export function blockingNodes(pending: readonly KubernetesObject[], nodes: readonly KubernetesObject[]): string[] {
     const away = nodes.filter(

@@ -15,7 +15,8 @@ main() {
   cd "$notes" || exit
   exec 8>lock
   for name in $(newest_first "${1:-etcd-*.db}"); do
-    # Release the lock after each upload, so that another run can upload a new snapshot before this loop ends.
+    # Lock per snapshot, not for the whole loop, so that a concurrent run can upload a new snapshot without waiting for
+    # all the old ones.
     flock 8
     is_done "$name" || send "$name" || status=$reported
     rm --force partial

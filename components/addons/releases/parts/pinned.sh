@@ -3,7 +3,7 @@
 : "${PINS[@]-}"
 
 # get_pinned INDEX: downloads a chart or manifest, verifies it against the checksum PINS[INDEX], and prints its path.
-# The download helper `get` is not enough: it does not compare files from a mirror with that checksum.
+# The download helper `get` is not enough: with a mirror, it checks the file only against the mirror's SHA256SUMS.
 get_pinned() {
   local file seen
   file=$(get "addon-$1") || exit
