@@ -71,8 +71,8 @@ order_shutdown_delays() {
   write_file /etc/systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf 0644 "# 50-pulumi-kubeadm.conf" || true
 }
 
-# Prints the sysctls for Kubernetes. The syn_sent timeout is 5 s instead of 120 s, so that conntrack quickly forgets an
-# attempt to connect to a dead pod. Until then, new connections from the same source port also go to that pod.
+# Prints the sysctls for Kubernetes. The syn_sent timeout is 5 s instead of 120 s. An attempt to connect to a dead pod
+# leaves a conntrack entry, which sends new connections from the same source port to that pod until the entry expires.
 kernel_settings() {
   cat <<'SETTINGS'
 net.bridge.bridge-nf-call-iptables = 1

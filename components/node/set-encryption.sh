@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Writes the Secrets encryption keys on a control plane, and waits until its API server has loaded them.
-# All keys can decrypt. The API server encrypts with key version LEAST_VERSION, unless it already uses a newer one.
-# Version 0 means no encryption.
+# KEYS holds key versions 1, 2 and so on, and the API server can decrypt with any of them. It encrypts with version
+# LEAST_VERSION (0 means no encryption), unless it already encrypts with a newer one.
 : "${FILE:?}" "${KEYS[@]:?}" "${LEAST_VERSION:?}"
 
 export KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl

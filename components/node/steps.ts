@@ -23,8 +23,8 @@ import { flannelImages, metricsServerImage, networkPoliciesImage, nodeImages, so
  */
 const poolPatch = "kubeletconfiguration5pool+merge.json";
 /**
- * A marker file that lets kubelet.sh overwrite the kubelet's flags. Setting `kubeletExtraArgs` creates the file.
- * Unsetting `kubeletExtraArgs` leaves the file in place, so that kubelet.sh can still remove the extra flags.
+ * A marker file that allows kubelet.sh to overwrite the kubelet's flags. It is written when `kubeletExtraArgs` is set,
+ * and stays on the node if that setting is later removed, so that kubelet.sh can then remove the extra flags.
  */
 const kubeletFlagsMarker = {
     path: "pulumi-kubeadm/manages-kubelet-flags",

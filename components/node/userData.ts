@@ -60,8 +60,8 @@ export function userData({ pool, kubelet, prepare, join, sysctls = {} }: UserDat
         JOIN: joinScript.renderShort(join),
     });
     const text = executable(firstBoot.renderShort({ NODE: pool.name, SELF_JOIN: executable(service) }));
-    // Instances read the KubeletConfiguration only when they join, so a new configuration needs new instances. Append
-    // the configuration's hash: any change to the user data replaces the instances.
+    // Append a hash of the KubeletConfiguration, so that changing it changes the user data and replaces the instances.
+    // Running instances would not pick up the change, because they read that configuration only when they join.
     const compressed = gzip(`${text}# KubeletConfiguration ${fingerprint(kubelet)}\n`);
     if (compressed.length > limitBytes) {
         throw new Error(

@@ -7,8 +7,8 @@ import type { Rotation } from "../../config/values/rotation";
 import { trustedVersions, versioned } from "./versions";
 
 /**
- * The CA keys and other secrets that must not change, except in a key rotation. Each entry names the output to hash.
- * For example, a change to the resource `*-etcd-key` is detected by hashing its `publicKeyPem` output.
+ * The CA keys and other secrets that must not change, except in a key rotation. Maps the end of each secret's Pulumi
+ * resource name to the resource output that is hashed to detect a change.
  */
 export const permanentKeys = {
     "kubernetes-key": "publicKeyPem",

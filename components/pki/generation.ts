@@ -104,8 +104,9 @@ export class Generation {
     }
 
     /**
-     * Keeps an accidentally regenerated key from reaching a machine. Returns `secret` only if the fingerprint of
-     * `covered` is unchanged. For a key pair, pass the public key as `covered` and the private key as `secret`.
+     * Returns `secret`, but fails if the hash of `covered` differs from the one saved for the running cluster. This
+     * keeps an accidentally regenerated key from reaching a machine. For a key pair, pass the public key as `covered`
+     * and the private key as `secret`.
      */
     private verified(key: string, covered: pulumi.Output<string>, secret = covered): pulumi.Output<string> {
         const name = versioned(key, this.args.version);

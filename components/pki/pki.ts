@@ -145,8 +145,8 @@ function declareGenerations(
         return new Generation(name, { version, source, expected, protect: isProtected, parent });
     };
     const signing = declare(signingVersion(rotation), protect);
-    // During a key rotation there are two sets of keys. Declare the set that is trusted but does not sign. Leave
-    // Pulumi's `protect` option off, because the next rotation phase may delete this set.
+    // During a key rotation, also declare the second set of keys, which is trusted but signs nothing. Do not set
+    // Pulumi's `protect` option on it, because the next rotation phase may delete it.
     const others = trustedVersions(rotation)
         .slice(1)
         .map((version) => declare(version, false));

@@ -67,8 +67,8 @@ export function signingVersion({ version, phase }: Rotation): number {
 }
 
 /**
- * The PKI version of the last finished key rotation. New encryption keys are derived from that version's random seed.
- * An unfinished rotation's seed must not be used, because reverting the rotation deletes that seed.
+ * The newest PKI version whose rotation has finished. New encryption keys are derived from this version's random seed,
+ * not from the seed of a rotation in progress, which is deleted if that rotation is reverted.
  */
 export function finishedVersion({ version, phase }: Rotation): number {
     return phase === "finish" ? version : version - 1;

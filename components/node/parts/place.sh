@@ -12,8 +12,8 @@ is_in_same_place() {
   [[ $1 =~ ^$PLACE(-[a-z][0-9a-z]*)?$ ]]
 }
 
-# Tells admit.sh whether to keep a Node that has no replacement yet. For example, worker-1-i3f9a2 is kept if worker-1 is
-# still in the stack configuration and no newer worker-1-* Node exists. Always false if NODE has no suffix.
+# Whether this Node, such as worker-1-i3f9a2, is the newest worker-1-* Node and worker-1 is still in the stack
+# configuration. Such a Node has no replacement yet, so admit.sh does not remove it. False if NODE has no suffix.
 is_newest_in_configured_place() {
   local places names name last=""
   has_name_suffix && is_this_machine || return 1

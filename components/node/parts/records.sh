@@ -7,8 +7,8 @@
 readonly kube_proxy_mark=$state_folder/kube-proxy-changes
 
 # Uploads the configuration to kubeadm's ConfigMaps and updates the addons. As in `kubeadm upgrade`, the addons are
-# updated only once all API servers run the new version. Finally saves the configuration's checksum in an annotation.
-# Later runs do nothing while that checksum matches. An interrupted run saves none, so its work is repeated.
+# updated only once all API servers run the new version.
+# When both are done, saves the configuration's checksum in an annotation. Later runs do nothing while it matches.
 reconcile_cluster_config() {
   local recorded
   choose_kube_proxy_mode
@@ -119,8 +119,8 @@ reconcile_addons() {
 }
 
 # Updates CoreDNS, then restores the kube-dns Service's trafficDistribution, which kubeadm removes.
-# Call this before restarting kube-proxy. A restarting kube-proxy does not update its rules, so DNS queries could still
-# go to terminating CoreDNS pods.
+# Call this before restarting kube-proxy: while it restarts, kube-proxy cannot update its rules, so DNS queries could
+# keep going to the old CoreDNS pods as they terminate.
 reconcile_coredns() {
   local preference
   preference=$(in_kube_system get service kube-dns --ignore-not-found --output jsonpath='{.spec.trafficDistribution}')

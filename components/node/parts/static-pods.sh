@@ -65,9 +65,10 @@ restart_static_pods() {
   rm --recursive --force "$replaced"
 }
 
-# Upgrades the kubelet binary. This is done while the static pods are stopped, because a kubelet of a new minor version
-# would abruptly restart them. If the new binary does not run with the old kubelet configuration, the old binary is
-# restored. In that case, reconcile_kubelet later upgrades the binary and the configuration together.
+# Upgrades the kubelet binary. Call this while the static pods are stopped, because a kubelet of a new minor version
+# abruptly restarts any that are running.
+# If the new binary fails with the old kubelet configuration, restores the old binary. reconcile_kubelet then upgrades
+# the binary and the configuration together.
 upgrade_kubelet() {
   ! has_program kubelet || return 0
   back_up_kubelet

@@ -3,9 +3,9 @@
 : "${POOL:?}"
 
 # others_of_pool NAMES [PLACES]: reads node names from stdin, and prints those in $POOL except $NODE.
-# Every node has a default name that shows its pool: worker-1 is in the pool "worker".
-# NAMES maps custom node names to default names, such as "db-a=worker-1 db-b=worker-2".
-# PLACES limits the output to the nodes with these default names, such as "worker-1 worker-2".
+# A node's pool is read from its default name: worker-1 is in the pool "worker".
+# NAMES gives the default name of each node that has a custom name, such as "db-a=worker-1 db-b=worker-2".
+# PLACES is a list of default names, such as "worker-1 worker-2". If it is given, only those nodes are printed.
 others_of_pool() {
   awk -v names="$1" -v places="${2-all}" -v pool="$POOL" -v node="$NODE" '
     BEGIN { count = split(names, words, /[ =]/); for (i = 1; i < count; i += 2) named[words[i]] = words[i + 1] }

@@ -13,7 +13,7 @@ export interface AwsFacts extends PlatformFacts {
     readonly awsPrivateSubnets?: string;
     readonly awsPublicSubnets?: string;
     readonly awsPublicEndpoint?: boolean;
-    /** The enabled addons that set kubelet flags. */
+    /** The enabled addons, comma-separated. Lists only those that set kubelet flags. */
     readonly awsAddons?: string;
     /** Root volume size of each machine, in GiB. */
     readonly disks?: Readonly<Record<string, number>>;

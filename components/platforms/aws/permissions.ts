@@ -234,8 +234,8 @@ export async function simulatePermissions(config: ClusterConfig): Promise<Permis
                 );
                 const results = await denied(permissions.actions, [`arn:${partition}:${resource}`]);
                 const actions = results.map(({ actionName }) => actionName);
-                // Find denials that may be false because the simulator lacks a condition key's value. This takes a
-                // second request: the simulator lists missing keys only for requests without a resource ARN.
+                // The simulator may wrongly deny an action if a policy uses a condition key whose value it does not
+                // know. It reports such keys only in requests without a resource ARN, so ask again without the ARN.
                 const unsure = actions.length === 0 ? [] : await denied(actions);
                 const unclear = unsure.filter(({ missingContextKeys }) => missingContextKeys.length > 0);
                 return { permissions, actions, unclear };

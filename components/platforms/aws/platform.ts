@@ -165,8 +165,9 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                     spec,
                     hasEtcd: kind === "etcd" || (kind === "controlPlane" && etcd === "stacked"),
                     origin: args.origin,
-                    // Keep an etcd machine's IP across replacements, to avoid a deadlock. A joining member needs the
-                    // IPs of all members, but the new etcd-2 is created only after the new etcd-1 has joined.
+                    // Keep an etcd machine's IP across replacements. Otherwise replacing several would deadlock: the
+                    // new etcd-1 needs the new etcd-2's IP in order to join, but the new etcd-2 is created only after
+                    // the new etcd-1 has joined.
                     keepsAddress: kind === "etcd",
                     surges: args.surges && kind !== "etcd",
                 },

@@ -170,7 +170,7 @@ function typeProblems({ awsArchitecture, awsZones }: ClusterConfig, places: read
                   ]),
             ...(type.hypervisor === "xen" && ["control-plane", "etcd"].includes(role)
                 ? [
-                      `${key} runs on Xen, where the etcd volume cannot be identified by name; use a Nitro type, such as t3.medium`,
+                      `${key} runs on Xen, where the boot script cannot find the EBS volume for etcd; use a Nitro type, such as t3.medium`,
                   ]
                 : []),
             ...(type.vcpus < need.vcpus || type.memoryMebibytes < need.memoryMebibytes

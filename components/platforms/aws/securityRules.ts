@@ -145,8 +145,8 @@ function ingressRules(spec: AwsIngressSpec, bastion: string | undefined): Rule[]
     // The security groups that may connect to an internal load balancer. An internet-facing one gets no such rules:
     // machines connect to it from public IPs, which a source security group does not match.
     const insiders: readonly Group[] = spec.isPublic ? [] : ["bastion", ...nodes];
-    // AWS rejects duplicate rules. An internal load balancer already admits the bastion (see the line above), so drop
-    // the bastion's CIDR from the user's list.
+    // For an internal load balancer, `insiders` already creates a rule for the bastion. Drop the bastion's CIDR from
+    // the user's list, because AWS rejects duplicate rules.
     const cidrs = spec.cidrs.filter((cidr) => spec.isPublic || cidr !== bastion);
     const tcp = (from: Side, to: Side, port: number, reason: string): Rule => ({
         from,

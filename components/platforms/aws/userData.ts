@@ -11,8 +11,9 @@ export const loginUser = "admin";
 // By default, sshd starts dropping connections when ten logins are pending.
 const sshd = "MaxStartups 200\nMaxSessions 200\nPasswordAuthentication no\n";
 
-// Keep sshd from blocking the bastion, which carries all SSH traffic. PerSourcePenalties blocks a client IP after a few
-// failed logins. Test for the option first: before OpenSSH 9.8, sshd fails to start if the option is set.
+// Turn off sshd's PerSourcePenalties, which blocks a client IP after a few failed logins. All SSH connections come from
+// the bastion's IP, so they would all be blocked. Test for the option first: before OpenSSH 9.8, sshd fails to start if
+// it is set.
 const noPenalties =
     "if sshd -G -o PerSourcePenalties=no >/dev/null 2>&1; then " +
     "echo 'PerSourcePenalties no' >/etc/ssh/sshd_config.d/pulumi-kubeadm-penalties.conf; fi";

@@ -9,8 +9,8 @@ main() {
     kill_interrupted_step
   fi
   one_at_a_time
-  # `one_at_a_time` takes one lock per node name, so also take a machine-wide lock. When a machine gets a new node name,
-  # Pulumi could otherwise run the cleanup for the old name and the setup for the new name at the same time.
+  # Also take a machine-wide lock, because the lock of `one_at_a_time` covers only one node name. When a machine is
+  # renamed, Pulumi may run the cleanup for the old name and the setup for the new name at the same time.
   exec 8>/run/pulumi-kubeadm-claim.lock
   flock 8
   if [[ ${1:-} == delete ]]; then
@@ -42,8 +42,8 @@ refuse_claimed_machine() {
 take_machine() {
   await_address
   if [[ -n $claimed_as ]]; then
-    # Refuse to give a machine another node name while it runs etcd. `pulumi preview` also detects such a rename, but
-    # only after the first successful `pulumi up`.
+    # Refuse to rename a machine that runs etcd. The Pulumi program checks this too, but only once the stack has had a
+    # successful `pulumi up`.
     [[ $claimed_for == "$NODE" ]] || ! pidof etcd >/dev/null ||
       fail "the machine is already in use as $claimed_for, and runs an etcd member" "the \"hosts\" key now lists the machine under another name" \
         "list this machine as $claimed_for again, and use another for $NODE; if $claimed_for has already been replaced, stop etcd on this machine"

@@ -58,7 +58,7 @@ function addressChanges(before: HostsFacts, after: HostsFacts): PlatformChanges 
 }
 
 const endpointAdvice =
-    "if the endpoint is an IP address, use it as virtualAddress and assign a new address to the machine that has it now; " +
+    "if the endpoint is an IP address, set virtualAddress to that IP and give the machine that now holds it a different address; " +
     'if the endpoint is a DNS name, keep the name and point it at virtualAddress (docs/hosts.md, "An address that moves")';
 
 /** The machines that can hold the virtual IP: the load balancers if there are two, otherwise the control planes. */

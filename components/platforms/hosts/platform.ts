@@ -40,8 +40,8 @@ export interface HostSpec extends HostInputs {
     /** How many times this machine has been replaced through the config key `replace`. */
     readonly generation: number;
     /**
-     * Lets the user rotate the SSH host key without making Pulumi replace the machine. Holds the `hostKey` and
-     * `identity` settings from when the machine was added to the cluster. @default the current host key
+     * The `hostKey` and `identity` that the machine had when it was added to the cluster. Pulumi replaces the machine
+     * when this value changes, so it stays the same if only the SSH host key is rotated. @default the current host key
      */
     readonly claimedAs?: string | undefined;
     /**
@@ -317,8 +317,8 @@ class HostMachine extends pulumi.ComponentResource {
 }
 
 /**
- * Extra triggers that wipe the machine and set it up again. `generation` changes when the user requests this with the
- * config key `replace`. `restore` changes when an etcd snapshot is restored.
+ * Values that make Pulumi wipe the machine and set it up again when they change. `generation` changes when the user
+ * lists the machine in the config key `replace`. `restore` changes when an etcd snapshot is restored.
  */
 function replacementInputs({ generation }: HostSpec, origin: string): Readonly<Record<string, number | string>> {
     return {

@@ -431,7 +431,7 @@ describe("a virtual address for an existing cluster", () => {
     it("is refused if it changes the endpoint, and the error lists the alternatives", () => {
         assert.deepEqual(validateUpdate(onHosts(single), onHosts(machines, { virtualAddress: "10.0.0.100" })), [
             "controlPlaneEndpoint: 10.0.0.1:6443 cannot become 10.0.0.100:6443, because this key sets a value that is written into every node and kubeconfig; " +
-                "if the endpoint is an IP address, use it as virtualAddress and assign a new address to the machine that has it now; " +
+                "if the endpoint is an IP address, set virtualAddress to that IP and give the machine that now holds it a different address; " +
                 'if the endpoint is a DNS name, keep the name and point it at virtualAddress (docs/hosts.md, "An address that moves")',
         ]);
     });

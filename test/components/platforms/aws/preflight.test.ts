@@ -68,7 +68,7 @@ describe("the AWS preflight check reports", () => {
             title: "a Xen instance type for machines that run etcd",
             seen: { types: { ...seen.types, "t4g.medium": { ...type, hypervisor: "xen" } } },
             expected: [
-                "awsMachines: control-plane: t4g.medium runs on Xen, where the etcd volume cannot be identified by name; " +
+                "awsMachines: control-plane: t4g.medium runs on Xen, where the boot script cannot find the EBS volume for etcd; " +
                     "use a Nitro type, such as t3.medium",
             ],
         },
