@@ -5,8 +5,9 @@
 export const documentType = "kubeadm:index:Document";
 
 /**
- * The YAML documents that all control planes share. If `appliesToWorkers` is true, workers use the document too.
- * There is one Pulumi component per document. `name` names the component. `key` names the input that holds the YAML.
+ * The YAML documents that all control planes share. Workers also use those with `appliesToWorkers: true`.
+ * Each document is stored in its own Pulumi component: `name` is the component's name, and `key` is the name of its
+ * input.
  */
 export const sharedDocuments = [
     { key: "clusterConfiguration", name: "cluster-configuration", appliesToWorkers: false },

@@ -67,8 +67,8 @@ function checkManaged(described: Described, seen: Observation, limits: Limits): 
 }
 
 /**
- * Prevents a repair from reapplying the configuration while another problem (`obstacle`) makes that unsafe.
- * A finding with such a repair loses all its automatic fixes, and tells the user to resolve the other problem first.
+ * Removes all automatic fixes from a finding if any of them would rerun a setup script or set labels and taints. Such
+ * fixes are unsafe while another problem (`obstacle`) exists, so the user is told to resolve that problem first.
  */
 function withoutUnsafeFixes(finding: Finding, obstacle: Finding): Finding {
     const { fixes = [], ...rest } = finding;

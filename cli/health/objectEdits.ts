@@ -36,9 +36,9 @@ export interface Edit {
 }
 
 /**
- * Marks an object whose repair is unfinished. `npm run repair` first takes ownership of the edited fields, then resets
- * them. If it is interrupted in between, managedFields no longer shows the edits, and only this annotation reveals
- * them.
+ * The annotation that marks an object's repair as unfinished. `npm run repair` first takes ownership of the manually
+ * edited fields, then resets their values. After the first action, managedFields no longer shows the edits, so this
+ * annotation is the only way to detect an interrupted repair.
  */
 export const repairingAnnotation = "pulumi-kubeadm/repairing";
 

@@ -18,7 +18,8 @@ export interface Observation {
     readonly api: Result<ApiAnswer>;
     /**
      * The live state of the Kubernetes objects that the stack manages, by API path.
-     * `objects` and `risks` are absent if the API server is unreachable or the stack has no inventory of objects.
+     * `objects` and `risks` are absent if the API server is unreachable, or if the list of managed objects
+     * (`Described.inventory`) was not loaded.
      */
     readonly objects?: Result<ReadonlyMap<string, LiveObject>>;
     readonly risks?: Result<readonly Risk[]>;

@@ -95,8 +95,8 @@ async function openEmptyStack(stack: Stack, creates: boolean): Promise<Fields> {
         acceptsLostState: encryptedKeys === "" || existsSync(join(stack.folder, "encryption")),
     });
     const { resources } = parseState(await pulumiOutput(stack, ["stack", "export"]));
-    // Detect a cluster by the `facts` output, which describes the deployed cluster. Counting resources would not work:
-    // a `pulumi up` that fails while checking the machines leaves resources in the state, but no cluster.
+    // Only a stack with a deployed cluster has the `facts` output (the cluster's description). Resources alone do not
+    // prove that there is a cluster: a `pulumi up` that fails its preflight checks also leaves some in the state.
     if (resources.some(({ outputs }) => outputs?.facts !== undefined)) {
         throw new Error(`stack ${stack.name} already has a cluster; adopt needs an empty stack. Nothing was written`);
     }

@@ -142,5 +142,8 @@ function containerdNotes(machine: SeenMachine): string[] {
     return [...containerdSettings(hasOurContainerd(machine) ? "" : entry(machine, "containerd"))]
         .filter(([path, value]) => (defaults.has(path) ? value !== defaults.get(path) : !isUnset(value)))
         .filter(([path, value]) => !ours.test(path) && value !== "/etc/containerd/certs.d")
-        .map(([path]) => `containerd sets ${path}; add this setting under the "containerd" key in the stack file`);
+        .map(
+            ([path]) =>
+                `containerd has a custom value for ${path}; add it under the "containerd" key in the stack file`,
+        );
 }

@@ -105,7 +105,7 @@ function nodeRefusals(seen: Seen, machine: SeenMachine): string[] {
     const ipv6 = addressesOf(node).find((address) => address.includes(":"));
     const hasIpv6 = isDualStack({ podSubnet: textAt(seen.cluster, "networking.podSubnet") });
     return messagesOf([
-        [hasIpv6 && ipv6 === undefined, "the Node has no IPv6 InternalIP; give the kubelet --node-ip=IPV4,IPV6"],
+        [hasIpv6 && ipv6 === undefined, "the Node has no IPv6 InternalIP; start the kubelet with --node-ip=IPV4,IPV6"],
         [
             hasIpv6 && ipv6 !== undefined && ipv6 !== machine.ipv6Address,
             `set ipv6Address: ${ipv6 ?? ""} under the "hosts" key`,
@@ -136,7 +136,7 @@ function controlPlaneRefusals(seen: Seen, machine: SeenMachine): string[] {
         [!hasEtcd && at(seen.cluster, "etcd.external") === undefined, "there is no static pod for etcd"],
         [
             running !== "" && ours !== "" && compareVersions(running, ours) > 0,
-            `etcd ${running} is newer than ${ours}, which the stack would install`,
+            `etcd ${running} is newer than ${ours}, so the stack would downgrade it`,
         ],
         [
             hasEtcd && (etcd.flags["data-dir"] !== "/var/lib/etcd" || !etcd.hostPaths.includes("/var/lib/etcd")),
@@ -186,8 +186,8 @@ function machineRefusals(machine: SeenMachine): string[] {
 
 function containerdRefusals(machine: SeenMachine): string[] {
     const settings = containerdSettings(entry(machine, "containerd"));
-    // A containerd that pulumi-kubeadm has already configured needs no checks, because adoption keeps its settings.
-    // Those settings come from the `containerd` config key, or from files that adoption does not change.
+    // Skip the checks if pulumi-kubeadm wrote this containerd configuration. Adoption keeps its custom settings,
+    // because they come from the `containerd` config key or from files that adoption does not change.
     if (hasOurContainerd(machine)) {
         return [];
     }

@@ -28,8 +28,8 @@ export function configOf(values: Fields): ClusterConfig {
  */
 export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
     const pinned = ["clusterName", "kubernetesVersion", "keyAlgorithm"].map((key) => [key, textAt(live, key)] as const);
-    // Each step derives some config values from the cluster, and receives the values found so far. The order matters:
-    // `hardened` comes before `*ExtraArgs`, so that the flags set by `hardened` are not listed again as extra args.
+    // Each function derives some config values from the cluster, given the values found so far. The order matters:
+    // `ownFeatures` must detect `hardened: true` first, or `differences` would list the hardening flags as extra args.
     const steps: ((config: ClusterConfig, values: Fields) => Fields)[] = [
         (config) => ({ adoption: "observe", ...Object.fromEntries(pinned), ...countsOf(seen, config) }),
         (config) => (seen.isOurs ? beyond(ownFeatures(seen), config) : { cni: "none", metricsServer: "none" }),
@@ -51,8 +51,8 @@ export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
 }
 
 /**
- * Deep-merges `added` into `values`. A map in `values` may be written as a JSON string. An `*ExtraArgs` map may also be
- * written as a list.
+ * Deep-merges `added` into `values`. Maps in `values` are parsed first, because the stack file may give a map as a JSON
+ * string, or an `*ExtraArgs` map as a list.
  */
 function merge(values: Fields, added: Fields): Fields {
     const merged = Object.entries(added).map(([key, value]): [string, Json] => {

@@ -50,8 +50,8 @@ export async function listInS3({ cluster: { bucket } }: Snapshots): Promise<Entr
 }
 
 /**
- * Finds the newest snapshot by the timestamp in its file name. Among copies of the same snapshot, the first entry wins.
- * Callers list local files first.
+ * Finds the newest snapshot by the timestamp in its file name. If that snapshot has several copies, returns the first
+ * one in `entries`. Callers list local files first, to avoid a download.
  */
 export function newestOf(entries: readonly Entry[]): string | undefined {
     return entries

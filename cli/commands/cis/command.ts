@@ -6,7 +6,7 @@ export const cisCommand: CommandDefinition = {
     description: "Runs the CIS Kubernetes Benchmark on all nodes, and saves the results in .state/STACK/cis/.",
     examples: [["kube-bench_0.15.6_linux_amd64.tar.gz", "Check all nodes"]],
     exitCodes: {
-        0: "all checks passed, except documented deviations",
+        0: "all checks passed, apart from documented known failures",
         1: "at least one check failed that is not documented as a known failure",
         2: "the checks did not run",
     },

@@ -39,7 +39,10 @@ export async function runGatewayTests(cluster: GatewayCluster, run: GatewayRun):
     }
 }
 
-/** Runs the test binary and returns whether it passed. A signal stops only the binary, so that cleanup still runs. */
+/**
+ * Runs the test binary and returns whether it passed. SIGINT and SIGTERM stop the binary but not the CLI, so that the
+ * CLI can still clean up.
+ */
 async function runProgram({ programs, log }: GatewayRun, flags: readonly string[]): Promise<boolean> {
     const output = openSync(log, "w", 0o600);
     const child = spawn(join(programs, "gateway-conformance"), flags, { stdio: ["ignore", output, output] });

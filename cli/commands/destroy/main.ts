@@ -93,8 +93,8 @@ async function findStack(stack: Stack, options: DestroyOptions): Promise<StackSu
     if (!existsSync(stack.folder) && usesBuiltInBackend(stack)) {
         return undefined;
     }
-    // A missing Pulumi state is an error, unless an earlier, interrupted destroy removed the stack. That destroy would
-    // have left an export of the state in state.json.
+    // A missing Pulumi state is an error, unless state.json exists. That file shows that an earlier destroy exported
+    // the state, and may have removed the stack before it was interrupted.
     if (!existsSync(savedStateFile(stack))) {
         refuseMissingState(stack);
     }
@@ -146,8 +146,8 @@ async function destroyResources(stack: Stack, summary: StackSummary, { yes }: De
 
 /**
  * Removes containers and networks that an interrupted `pulumi up` created but never saved in the Pulumi state.
- * The caller must check that `.state/STACK` exists. Without that folder, containers with this cluster's name may belong
- * to another git checkout.
+ * Call this only if `.state/STACK` exists. Otherwise the containers with this cluster's name may have been created from
+ * another git checkout.
  */
 async function removeUnrecordedContainers(stack: Stack, { platform, clusterName }: StackSummary): Promise<void> {
     if (platform !== "local" || !(await isDockerRunning())) {

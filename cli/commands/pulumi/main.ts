@@ -40,8 +40,8 @@ export async function pulumi(stack: Stack, args: readonly string[]): Promise<num
 }
 
 /**
- * Runs `pulumi config`. With the local backend in `.state/`, the encryption salt must stay out of git. So Pulumi edits
- * a copy of Pulumi.STACK.yaml, and this function writes the result back without the salt.
+ * Runs `pulumi config`. Pulumi writes its encryption salt into Pulumi.STACK.yaml, but with the default backend (in
+ * `.state/`) the salt must stay out of git. So Pulumi edits a copy, which is then written back without the salt.
  */
 async function configure(stack: Stack, args: readonly string[]): Promise<void> {
     const before = readIfPresent(workingStackFile(stack));

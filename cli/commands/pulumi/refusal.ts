@@ -1,6 +1,7 @@
 /**
  * Returns an error message if the `pulumi` arguments contain `--stack` or `stack rename`.
- * A stack of the user's own Pulumi program may be renamed. For such a stack, pass undefined as `stackName`.
+ * Pass undefined as `stackName` to allow `stack rename`. This is for stacks that belong to the user's own Pulumi
+ * program.
  */
 export function refusalOf(args: readonly string[], stackName: string | undefined): string | undefined {
     const own = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;

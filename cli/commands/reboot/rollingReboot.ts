@@ -60,8 +60,8 @@ export async function rollingReboot(cluster: Rebootable, named: readonly string[
 }
 
 /**
- * Waits for the machine to return, uncordons it, then waits for a healthy cluster. The health check must come last,
- * because the DNS pods may have no other node to run on.
+ * Waits for the machine to come back up, uncordons it, then waits for a healthy cluster. Uncordoning must come before
+ * the health check: if this is the only node that can run CoreDNS, the cluster is unhealthy until then.
  */
 async function waitAndUncordon(cluster: Rebootable, machine: DescribedMachine, mustBeRebooted: boolean): Promise<void> {
     await cluster.waitFor(`${machine.name} to finish rebooting`, async () => {

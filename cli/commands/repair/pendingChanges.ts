@@ -1,8 +1,8 @@
 import { nameOf, type Preview, typeOf } from "../../review/preview";
 
 /**
- * Lists the resources that `pulumi up` would change even without a repair. A Command that would only rerun an unchanged
- * script is not listed, because an interrupted repair can leave such a rerun pending.
+ * Lists the resources that `pulumi up` would change even without a repair. Leaves out Command resources that would only
+ * rerun an unchanged script, because such a rerun may be left over from an interrupted repair.
  */
 export function pendingChanges({ steps, plan }: Preview): string[] {
     const changes = steps.filter(({ op, urn }) => {
@@ -27,7 +27,7 @@ export function pendingChanges({ steps, plan }: Preview): string[] {
 }
 
 /**
- * Matches the Commands that a repair may rerun. Pulumi reruns a Command by replacing it. Other Commands are not safe to
- * replace, because their delete script could remove a node.
+ * Matches the URNs of the Command resources that a repair may rerun. Pulumi reruns a Command by replacing it, which
+ * also runs its delete script. The other Commands are excluded because their delete script could remove a node.
  */
 const rerunnable = /-(prepare|settle|membership|rollout|haproxy|address|declare|dns|apply|start|serve|install)$/;

@@ -44,6 +44,6 @@ export function describeFix(fix: Fix): string {
         case "object":
             return `restore ${fix.path.split("/").slice(-2).join("/")}`;
         case "step":
-            return `run the step ${fix.name} again`;
+            return `rerun the setup script ${fix.name}`;
     }
 }

@@ -16,7 +16,7 @@ main() {
   esac
 }
 
-# Starts a systemd unit and returns at once. If the unit is etcd, waiting would block until etcd has a quorum.
+# Starts a systemd unit without waiting for it, because etcd does not finish starting until it has a quorum.
 start_unit() {
   systemctl unmask --quiet "$TARGET"
   systemctl reset-failed "$TARGET" 2>/dev/null || true

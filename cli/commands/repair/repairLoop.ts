@@ -43,8 +43,8 @@ export async function repairLoop(cluster: Repairable): Promise<number> {
 }
 
 /**
- * Waits for the cluster to become healthy, and returns the latest findings. `checks` limits the number of polls.
- * Returns early if further fixes are needed. Two polls in a row must agree on those fixes.
+ * Polls until the cluster is healthy, at most `checks` times, and returns the latest findings. Stops early if two polls
+ * in a row find that the same further fixes are needed.
  */
 async function awaitRecovery(
     cluster: Repairable,

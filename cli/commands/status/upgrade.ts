@@ -23,8 +23,8 @@ export function upgradeFindings(to: string, facts: Facts, described: Described, 
             ? `${name} runs etcd ${version}, and at least ${etcdMinimum} is required; run npm start before you change kubernetesVersion`
             : [];
     });
-    // Report only errors that are new with the target version. The settings are read from the stack outputs, which omit
-    // secrets. The missing secrets can cause false errors with any version.
+    // Validate the settings for both versions, and report only the errors that the target version adds. This filters
+    // out false errors caused by missing secrets: the settings are read from the stack outputs, which omit secrets.
     const withoutVersions = (text: string): string => text.replaceAll(/\b1\.\d+[\w.-]*/g, "");
     const known = settingProblems(facts, from).map(withoutVersions);
     const settings = settingProblems(facts, to).filter((text) => !known.includes(withoutVersions(text)));

@@ -9,8 +9,8 @@ import type { Stack } from "../../stack/stack";
 import type { StackSummary } from "../../stack/summary";
 
 /**
- * Warns that the Pulumi state may be lost if a new stack already has a kubeconfig or encrypted config values.
- * The user may continue, because destroying the cluster from another computer leaves the same traces.
+ * Warns of a possibly lost Pulumi state: the backend has no such stack, yet its kubeconfig or encrypted config values
+ * exist. This is not an error, because those also remain when the cluster was destroyed from another computer.
  */
 export async function confirmNewStack(stack: Stack, asks: boolean): Promise<void> {
     const sign = signOfLostState(stack);

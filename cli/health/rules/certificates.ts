@@ -47,7 +47,7 @@ function expiry(days: number, end: Date): string {
 
 /** How to renew a certificate, by its path. The first match applies. */
 const renewals: readonly (readonly [RegExp, string])[] = [
-    [/^kubeconfig$/, "to reissue the certificate, run npm start when it has less than a month left"],
+    [/^kubeconfig$/, "run npm start, which reissues this certificate once it is within a month of expiry"],
     [
         /\/kubelet-[a-z]+-current\.pem$/,
         "the kubelet should renew this certificate automatically; to see why it has not, run journalctl -u kubelet",

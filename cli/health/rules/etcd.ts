@@ -108,7 +108,7 @@ function listFindings({ etcdMembers }: Described, answering: readonly [string, E
             ...finding,
             subject,
             what: "is not a member of etcd",
-            repair: "run npm start to add the member; if the node has already joined the cluster, replace its machine, which deletes its etcd snapshots and may destroy its local volumes",
+            repair: "run npm start to add the member; if the node has already joined the Kubernetes cluster, replace its machine instead, which deletes its etcd snapshots and may destroy its local volumes",
         }));
     const unexpected = members
         .filter(({ name }) => !etcdMembers.includes(name))

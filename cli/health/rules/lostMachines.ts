@@ -29,7 +29,10 @@ export const lostMachineRule: Rule = (described, seen) => {
     });
 };
 
-/** Whether a machine was wiped: it has no certificates, and none of the records that pulumi-kubeadm keeps on it. */
+/**
+ * Whether a machine was wiped: it has no certificates, no saved file checksums, and no file that marks it as part of
+ * this cluster.
+ */
 function isBlank({ claimsMachines }: Described, seen: Observation, name: string): boolean {
     const report = claimsMachines && reportOf(seen, name);
     return (

@@ -10,7 +10,7 @@ describe("repairLoop", () => {
     for (const [title, checks, failing, expected, code, end] of [
         ["changes nothing in a healthy cluster", [[]], "", "", 0, /^Nothing was changed. The cluster is healthy.$/],
         ["only advises without a fix", [[manual]], "", "", 1, /Nothing was changed.*your action/],
-        ["stops without confirmation", [[a]], "confirm", "confirm", 1, /run the step a again/],
+        ["stops without confirmation", [[a]], "confirm", "confirm", 1, /rerun the setup script a$/m],
         ["waits for recovery", [[a], [a], [a], []], "", "confirm apply", 0, /done. The cluster is healthy/],
         ["tries a fix only once", [[a]], "", "confirm apply", 1, /your action/],
         [
