@@ -3,7 +3,7 @@ import { byNumber, namesInShort } from "./names";
 import type { Review } from "./review";
 import { consequences, sentence, title } from "./text";
 
-/** Reads a review that `review --json` or `review --save` wrote. */
+/** Reads a review (a summary of a Pulumi preview) that `review --json` or `review --save` wrote. */
 export function readReview(file: string, stack: string): Review {
     const review = parseFile(file);
     if (review === undefined) {

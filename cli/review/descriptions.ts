@@ -46,8 +46,8 @@ export function descriptions(cluster: ClusterSteps): Description[] {
 
 /**
  * Returns a node's configuration before and after the update, read from the inputs of Pulumi components.
- * Settings that nodes share come from the components in `documents`. Older pulumi-kubeadm releases had no such
- * components, so the "before" values fall back to the node's own component.
+ * Configuration that nodes share, such as KubeletConfiguration, has its own components, passed in `documents`. A stack
+ * deployed by an older pulumi-kubeadm lacks those, so its old values are read from the node's component.
  */
 function describeNode(
     name: string,
@@ -71,8 +71,8 @@ function fromPool(name: string, pool: Step | undefined, formerInputs: Inputs): O
     if (pool?.op === "update") {
         return { before: workerInputs(name, before), after: workerInputs(name, after) };
     }
-    // Avoid a false JoinConfiguration diff after an upgrade of pulumi-kubeadm. Older releases stored one
-    // JoinConfiguration per worker, including the worker's address and flags. This release stores one per pool.
+    // Older pulumi-kubeadm versions stored a JoinConfiguration per worker, with that worker's address and flags. It
+    // cannot be compared with the one built from the pool's settings, so use the old one on both sides of the diff.
     const { nodeConfiguration } = formerInputs;
     return pool?.op === "create" && nodeConfiguration !== undefined
         ? { before: formerInputs, after: { ...workerInputs(name, after), nodeConfiguration } }

@@ -13,9 +13,9 @@ interface Note {
 }
 
 /**
- * Posts the output of `review --markdown` as a comment on the current GitLab job's merge request. A hidden HTML marker
- * starts the review. Text before the marker, such as npm's output, is dropped. The review overwrites an earlier comment
- * that has the same marker.
+ * Posts the output of `review --markdown` as a comment on the current GitLab job's merge request. That output starts
+ * with a marker (an HTML comment); any text before the marker, such as npm's output, is dropped. If the merge request
+ * already has a comment with the same marker, that comment is updated instead.
  */
 export async function postToGitLab(markdown: string): Promise<void> {
     const mergeRequest = {

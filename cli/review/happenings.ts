@@ -37,7 +37,8 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
     const effects = announcementsIn(preview.diagnostics).flatMap(({ effect }) => effect ?? []);
     const announced = effects.filter(({ removes }) => !removes).map(happeningOf);
     const removals = effects.filter(({ removes }) => removes);
-    // Adoption creates Pulumi resources for machines and addons that already run, so do not report those as new.
+    // Adopting (importing) an existing cluster creates Pulumi resources for machines and addons that already run. Do
+    // not report those as new.
     const adopts = effects.some(({ cause }) => cause === "adoption");
     const members = preview.steps.filter(({ urn }) => typeOf(urn) === "kubeadm:index:EtcdMember");
     const balancers = preview.steps.filter(
@@ -45,7 +46,7 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
     );
     const joining = [...balancers.map(({ urn }) => machineOf(urn)), ...newNodes(preview.steps)].sort(byNumber);
     const joins = adopts || joining.length === 0 ? [] : [happening(joining, "joins the cluster")];
-    // New workers join before the rollout changes the existing ones.
+    // `pulumi up` joins new workers before it updates the existing workers, so list them in that order.
     const onlyWorkersJoin = joining.every((name) => kindOf(name) === "worker");
     return [
         ...clusterDeletion(preview.steps),
@@ -79,8 +80,8 @@ function resourceHappening({ names, what, isDeletion }: ResourceChange): Happeni
 }
 
 /**
- * Reports the deletion of a whole KubeadmCluster, based on the preview's steps. The component normally logs its own
- * changes, but its code does not run once it is removed from the program.
+ * Detects the deletion of a whole KubeadmCluster from Pulumi's planned operations. Other changes are read from the
+ * component's log messages, but a component that was removed from the program logs nothing.
  */
 function clusterDeletion(steps: readonly Step[]): Happening[] {
     const isDeleted = steps.some(({ op, urn }) => op === "delete" && typeOf(urn) === componentType);

@@ -28,7 +28,10 @@ export function nodeCommand(urn: string): { readonly node: string; readonly scri
     return node !== undefined && script !== "rollout" && isNodeCommand(urn) ? { node, script } : undefined;
 }
 
-/** Finds nodes by planned operation. `nodesWith(steps, "create", ["join"])` lists the nodes that get a join script. */
+/**
+ * Lists the nodes for which Pulumi plans the operation `op` on one of the named scripts. For example, if Pulumi will
+ * create the resource `gpu-1-join`, then `nodesWith(steps, "create", ["join"])` includes `gpu-1`.
+ */
 export function nodesWith(steps: readonly Step[], op: string, scripts: readonly string[]): string[] {
     const commands = steps.filter((step) => step.op === op).flatMap(({ urn }) => nodeCommand(urn) ?? []);
     return [...new Set(commands.filter(({ script }) => scripts.includes(script)).map(({ node }) => node))];

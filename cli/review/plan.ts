@@ -7,7 +7,8 @@ import { nameOf, type Plan } from "./preview";
  * in scripts and secrets that the preview does not show.
  *
  * Secrets in the user's own resources (`otherUrns`) are left out, because a weak secret could be brute-forced from the
- * hash. Secrets in the cluster's resources (`urns`) are safe to include: they are hashed together with private keys.
+ * hash. Secrets in the cluster's resources (`urns`) are included. Their hashes also cover private keys, which makes
+ * brute force infeasible.
  */
 export function checksums(
     { resourcePlans = {} }: Plan,

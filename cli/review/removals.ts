@@ -10,9 +10,9 @@ const platformMachineTypes = /^kubeadm:platforms:(Local|Host|Aws)Machine$/;
 const machineResourceTypes = /^(command:|aws:ec2\/instance:)/;
 
 /**
- * Finds machines that Pulumi will delete although the program did not announce their removal. This happens when a
- * failed removal is retried. The node is then gone from the stack outputs, so the program announces nothing. But the
- * Pulumi state still holds some of the node's resources.
+ * Finds machines that Pulumi will delete, but whose removal is not among the changes that the Pulumi program logged
+ * (`announced`). This happens when a failed removal is retried: the program no longer finds the node in the stack
+ * outputs, but the Pulumi state still holds some of the node's resources.
  */
 export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly Effect[]): Effect[] {
     const deleted = cluster.steps.filter(({ op }) => op === "delete").map(({ urn }) => urn);
@@ -22,8 +22,8 @@ export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly E
         ...deleted.filter((urn) => platformMachineTypes.test(typeOf(urn))).map(platformMachineOf),
     ];
     const names = new Set([
-        // Skip nodes that are still configured, even if their component is deleted. Older pulumi-kubeadm versions
-        // had a component per worker, and newer ones delete that component but keep the worker.
+        // A deleted component does not mean a removed node if the node is still configured. Upgrading from an older
+        // pulumi-kubeadm deletes each worker's own component, but keeps the worker.
         ...components.filter((name) => !declared.includes(name)),
         ...nodesWith(cluster.steps, "delete", ["admit"]),
         ...deleted.filter(isMachineResource).map(platformMachineOf),

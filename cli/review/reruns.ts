@@ -74,7 +74,7 @@ function rolloutReruns(
     const resumes = from === to && !renewed.some(isInPool);
     return staying.filter(isInPool).flatMap((node) => {
         const [was, is] = [before.get(node), after.get(node)];
-        // Assume that the worker changes if the preview does not know the worker's new checksums.
+        // `is` holds the checksums of the worker's new configuration. If the preview lacks them, assume a change.
         if (is === undefined || was?.machine !== is.machine || renewed.includes(node)) {
             return [{ node, script: "settle" }];
         }

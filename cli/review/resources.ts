@@ -23,8 +23,8 @@ export function awsChanges(steps: readonly Step[]): ResourceChange[] {
 }
 
 /**
- * Finds instance refreshes that the program did not announce. Any change of a pool's launch template starts one, even
- * if the cause is only a new release of pulumi-kubeadm.
+ * Finds Auto Scaling instance refreshes that are not among the changes that the Pulumi program logged (`announced`).
+ * Any change to a worker pool's launch template starts a refresh, even one caused only by upgrading pulumi-kubeadm.
  */
 export function unannouncedRefreshes(steps: readonly Step[], announced: readonly Effect[]): Effect[] {
     const known = announced.flatMap(affectedPools);

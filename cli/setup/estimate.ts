@@ -32,8 +32,8 @@ function finishedSeconds({ task, percent, runningSeconds }: TaskProgress): numbe
 }
 
 /**
- * Estimates the seconds left from the speed so far. `total` and `finished` are amounts of work, measured in predicted
- * seconds. To keep early estimates stable, the formula pretends that an extra 120 s of work ran exactly as predicted.
+ * Estimates the seconds left from the speed so far. `total` and `finished` are the predicted durations, in seconds, of
+ * all the work and of the finished part. Adding 120 s to both `elapsed` and `finished` keeps early estimates stable.
  */
 export function secondsLeft(total: number, finished: number, elapsed: number): number {
     return Math.floor(((total - finished) * (elapsed + 120)) / (finished + 120));

@@ -55,7 +55,7 @@ function requestedSource(mode: string): Source {
 
 /**
  * Returns mode "online" if the Pulumi and Kubernetes download sites respond, and "offline" otherwise. Failed requests
- * are retried, unless an offline build is already cached.
+ * are retried only if the cache holds no Pulumi CLI built from source.
  */
 async function detectSource(): Promise<Source> {
     if (!isLinux()) {

@@ -25,8 +25,8 @@ export function writeClusterFiles(stack: Stack, cluster: Cluster): string {
     };
     if (usesAgent) {
         rmSync(join(folder, "login-key"), { force: true });
-        // The deployed machines need the user's SSH agent. The CLI may have hidden the agent at startup, if the user
-        // has added an SSH key to the stack file since the last deployment.
+        // The cluster was deployed with the user's SSH agent, so restore SSH_AUTH_SOCK. The CLI unsets it at startup if
+        // the stack file now has an SSH key, even if that key has not been deployed yet.
         revealAgent();
     }
     if (bastion === undefined) {

@@ -30,7 +30,8 @@ export interface Described {
     /** True on platform `hosts`, where each machine should have a file that records which cluster owns it. */
     readonly claimsMachines?: true;
     /**
-     * Present with `adoption: observe`: the stack has imported an existing cluster, but has not reconfigured its nodes.
+     * True if the config has `adoption: observe`: the stack has imported an existing cluster, but has not reconfigured
+     * its nodes.
      */
     readonly isObserved?: true;
     readonly unfinishedRotation?: Rotation;

@@ -86,9 +86,9 @@ async function ensureBuiltInStack(stack: Stack): Promise<void> {
 }
 
 /**
- * Runs `stack init` with the previous encryption salt, so that encrypted config values stay readable. If `salt` is
- * empty, tries the salt that was archived when the stack was destroyed. Pulumi generates a new salt if the archived
- * salt is missing or does not match the passphrase.
+ * Runs `stack init` with the stack's previous encryption salt, so that encrypted config values stay readable. If `salt`
+ * is empty, uses the copy that the last `destroy` saved. If that copy is missing or does not match the passphrase,
+ * Pulumi generates a new salt.
  */
 async function initStack(stack: Stack, salt: string): Promise<void> {
     const initWith = (text: string): Promise<string | undefined> => {

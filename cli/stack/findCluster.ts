@@ -26,7 +26,8 @@ export async function findCluster(stack: Stack): Promise<Cluster> {
 }
 
 /**
- * Reads the stack outputs. With `adminOutputs: false` they omit the credentials, which are then read from the state.
+ * Reads the stack outputs. If the config has `adminOutputs: false`, the outputs omit the admin credentials, so this
+ * function reads the credentials from the Pulumi state.
  */
 async function programOutputs(stack: Stack): Promise<ClusterOutputs> {
     const outputs = parseJson(

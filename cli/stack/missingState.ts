@@ -18,9 +18,9 @@ function readCheckpoint(stack: Stack): string {
 }
 
 /**
- * Looks for evidence that a stack without a Pulumi state has a cluster: a kubeconfig, or encrypted config values.
- * Returns a description of the evidence, if any. Encrypted values are ignored after a `destroy`, because that command
- * leaves them in Pulumi.STACK.yaml.
+ * Detects a lost Pulumi state. If a stack has no state, but has a kubeconfig or encrypted config values, it probably
+ * has a cluster. Returns a description of what was found, if anything. Encrypted values do not count after a `destroy`,
+ * because that command leaves them in Pulumi.STACK.yaml.
  */
 export function signOfLostState(stack: Stack): string | undefined {
     if (readIfPresent(join(stack.folder, "kubeconfig")) !== "") {

@@ -73,7 +73,7 @@ export function setProgramEnvironment(stack?: Pick<Stack, "file">): void {
     // Raise Pulumi's parallelism, because one node's script may wait for another node's script, so both must run at
     // once. The default of 4 operations per CPU can be too low.
     process.env["PULUMI_PARALLEL"] ||= "64";
-    // Hide the user's SSH agent, or its keys would be offered to the machines along with the stack's own key.
+    // Unset SSH_AUTH_SOCK. Otherwise the keys in the user's SSH agent would be tried along with the stack's own key.
     if (stack === undefined || configuredLogin(stack) === "key") {
         hideAgent();
     }

@@ -50,8 +50,8 @@ export function areAbandoned(locks: readonly Lock[], thisHost: string, runs: (pi
 
 /**
  * Removes the pending operations that a killed Pulumi left in its state. This is safe because the script of every
- * Command resource can be rerun. If Pulumi was deleting a machine, the machine may no longer exist. Its resource is
- * tainted, so that the next `pulumi up` recreates the machine.
+ * Command resource can be rerun. A machine whose deletion was interrupted may no longer exist, so its resource is
+ * marked for replacement (Pulumi's `taint` flag), and the next `pulumi up` recreates it.
  */
 export function withoutPendingOperations(state: ExportedState): ExportedState {
     const { pending_operations: pending = [], ...deployment } = state.deployment ?? {};

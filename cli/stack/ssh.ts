@@ -102,7 +102,8 @@ export async function runAsRoot(machine: SshTarget, job: Job): Promise<SshResult
 export async function outputOf(machine: SshTarget & { readonly name: string }, job: Job): Promise<string> {
     const { code, stdout, stderr } = await runAsRoot(machine, job);
     if (code !== 0) {
-        // Pulumi runs the same scripts, so their errors tell the user to rerun `pulumi up`. Say "this command" instead.
+        // The remote scripts also run during `pulumi up`, so their error messages advise rerunning `pulumi up`. Here
+        // the user should rerun the CLI command instead, so rewrite that advice.
         const message = stderr
             .replace(/^ +next up: .*\n/m, "")
             .replaceAll("`pulumi up`", "this command")

@@ -13,7 +13,10 @@ export interface AddonArgs {
     readonly isRemoved?: boolean;
     readonly admin: Machine;
     readonly adminKubeconfig: pulumi.Output<string>;
-    /** Identifies the snapshot that the cluster was last restored from; empty if it was never restored. */
+    /**
+     * Identifies the etcd snapshot that the cluster was last restored from; empty if it was never restored. When this
+     * value changes, the manifest is applied again.
+     */
     readonly origin: string;
     readonly dependsOn: readonly pulumi.Resource[];
 }

@@ -30,7 +30,7 @@ export function corefilePatch(config: DnsConfig): Record<string, string> {
 
 /**
  * Renders kubeadm's Corefile with the user's DNS servers. Each stub domain is a `forward` rule in the main server
- * block. With a server block of its own, a stub domain such as `local` would capture the queries for `cluster.local`.
+ * block, because a separate server block for a domain such as `local` would also capture queries for `cluster.local`.
  * Longer domains come first, because CoreDNS uses the first `forward` that matches.
  */
 export function corefile({ dnsDomain, dnsUpstreams = [], dnsStubDomains = {} }: DnsConfig): string {

@@ -68,8 +68,8 @@ const clusterRoleBinding = {
     subjects: [{ kind: "ServiceAccount", name: "flannel", namespace }],
 };
 
-// flannel's ConfigMap. flannel is set to use iptables even if kube-proxy uses nftables. When a firewall reload flushes
-// flannel's rules, flannel restores them within 5 s with iptables, but never with nftables.
+// flannel's ConfigMap. It selects iptables even if kube-proxy uses nftables, because only in iptables mode does flannel
+// restore its rules (within 5 s) after a firewall reload has flushed them.
 function configMap({ podSubnet }: FlannelArgs): Record<string, unknown> {
     const ipv6 = ipv6Part(podSubnet);
     const network = {

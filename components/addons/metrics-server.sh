@@ -37,8 +37,8 @@ remove() {
   kubectl delete --ignore-not-found --wait=false --filename - >/dev/null <<<"$1"
 }
 
-# Whether a metrics-server pod is ready. Registering the APIService any earlier would block the deletion of namespaces.
-# Also succeeds if no node is Ready, since there is then no pod to wait for.
+# Whether a metrics-server pod is ready. The APIService must wait for one, because an unavailable APIService blocks the
+# deletion of namespaces. Also succeeds if no node is Ready, since there is then no pod to wait for.
 has_metrics() {
   local pods
   has_ready_node || return 0

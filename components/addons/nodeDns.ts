@@ -31,8 +31,8 @@ const onEachNode = {
             // Request less CPU than kubeadm's pods, because this pod serves only one node. It needs the same memory,
             // because it still caches all Services.
             resources: { requests: { cpu: "25m" } },
-            // Probe often, so that the pod becomes ready quickly. Be slow to mark it unready, because that sends the
-            // node's DNS queries to other nodes, which may be down.
+            // Probe often, so that the pod becomes ready quickly. Allow many failures, because while the pod is
+            // unready, the node's DNS queries go to other nodes, which may be down.
             readinessProbe: { periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 6 },
         },
     ],

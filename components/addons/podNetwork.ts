@@ -16,8 +16,8 @@ export interface PodNetwork {
     /** The resources that must exist before nodes join. */
     readonly beforeNodes: readonly pulumi.Resource[];
     /**
-     * Declares the rest of the pod network. In an existing cluster, Pulumi updates all nodes (`members`) first.
-     * Returns every `Addon` of the whole pod network.
+     * Declares the pod network resources that are not in `beforeNodes`. In an existing cluster they depend on
+     * `members`, so Pulumi updates all nodes first. Returns the pod network's `Addon`s, including any in `beforeNodes`.
      */
     afterNodes(members: readonly pulumi.Resource[]): Addon[];
 }

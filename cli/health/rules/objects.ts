@@ -58,7 +58,8 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
  * Whether an object should exist. There are two addons that pulumi-kubeadm does not always install:
  * - metrics-server is skipped if a different Service already serves the metrics API.
  * - node-dns, a DaemonSet of extra CoreDNS pods, is skipped if the CoreDNS Deployment is scaled to 0. It is also
- *   skipped if a CoreDNS PodDisruptionBudget lacks an integer minAvailable. Such a budget cannot cover DaemonSet pods.
+ *   skipped if a CoreDNS PodDisruptionBudget lacks an integer minAvailable. Kubernetes cannot evaluate such a budget
+ *   for DaemonSet pods, so the budget would block evictions.
  */
 function isExpected({ step }: OwnedObject, live: Objects): boolean {
     if (step.startsWith("metrics-server-")) {
@@ -72,8 +73,8 @@ function isExpected({ step }: OwnedObject, live: Objects): boolean {
 
 function objectFindings(object: OwnedObject, live: LiveObject | undefined): Finding[] {
     const { title, path, step, manager } = object;
-    // Repairing one of kubeadm's objects reapplies kubeadm's addons. So also rerun the Pulumi resource "dns", which
-    // restores this program's DNS customizations and waits until the addons are ready.
+    // The repair of an object that kubeadm created reapplies kubeadm's addons, including CoreDNS. The Pulumi resource
+    // "dns" must then run again, to restore pulumi-kubeadm's DNS settings and wait until the addons are ready.
     const steps = manager === "kubeadm" ? [step, "dns"] : [step];
     const fixes: Fix[] = [{ kind: "object", path }, ...steps.map((name) => ({ kind: "step" as const, name }))];
     if (live === undefined) {

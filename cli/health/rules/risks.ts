@@ -7,8 +7,8 @@ import type { Rule } from "./rule";
 
 const gibibyte = 1024 ** 3;
 /**
- * Thresholds for reporting a disk before the kubelet starts to evict pods (at 15% free space). Less than 20% free space
- * is reported as a problem, or only as information if at least 10 GiB is free.
+ * A disk is reported when less than 20% of its space is free, because the kubelet starts to evict pods at 15%. If at
+ * least 10 GiB is still free, the report is only a note. Less than 10% free inodes is always a problem.
  */
 const leastFree = { ratio: 0.2, bytes: 10 * gibibyte, inodeRatio: 0.1 };
 const skewSeconds = 5;

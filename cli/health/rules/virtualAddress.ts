@@ -12,11 +12,9 @@ export const virtualAddressRule: Rule = ({ machines }, seen) => {
     // Report a missing virtual IP only if all machines answered, since an unreachable machine might hold it.
     const isComplete = machines.every(({ name }) => reportOf(seen, name) !== undefined);
     if (holders.length > 1) {
-        return [wrong(`${holders.join(" and ")} have the virtual address at the same time`)];
+        return [wrong(`${holders.join(" and ")} have the virtual IP at the same time`)];
     }
-    return sharing.length > 0 && holders.length === 0 && isComplete
-        ? [wrong("no machine has the virtual address")]
-        : [];
+    return sharing.length > 0 && holders.length === 0 && isComplete ? [wrong("no machine has the virtual IP")] : [];
 };
 
 function wrong(what: string): Finding {
@@ -25,6 +23,6 @@ function wrong(what: string): Finding {
         section: "cluster",
         subject: "cluster",
         what,
-        repair: "allow VRRP (IP protocol 112) between the machines that share the address; for details, run journalctl -u keepalived on each machine",
+        repair: "allow VRRP (IP protocol 112) between the machines that share the virtual IP; for details, run journalctl -u keepalived on each machine",
     };
 }

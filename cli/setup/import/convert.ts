@@ -63,8 +63,8 @@ function mapFields(fields: SourceDocument["fields"], mappings: Mappings, prefix:
     return Object.entries(fields).flatMap(([name, value]) => {
         const field = `${prefix}${name}`;
         const isListed = Object.hasOwn(mappings, field);
-        // Skip empty kubeadm fields, which kubeadm treats as unset. Keep empty values in the settings of other
-        // components, where they can be meaningful, such as the kubelet's `resolvConf: ""`.
+        // Skip empty values of kubeadm's own fields, because kubeadm treats them as unset. Keep empty values in
+        // settings such as the kubelet's, where `resolvConf: ""` differs from the default.
         if (value === null || (isListed && (value === "" || isDeepStrictEqual(value, {})))) {
             return [];
         }

@@ -41,7 +41,8 @@ addon_stays_ready() {
 }
 
 # addon_is_ready KIND NAMESPACE NAME: succeeds if the workload has an up-to-date pod that is ready.
-# Also succeeds if no Ready node has an up-to-date pod to check. For example, no node is Ready until a CNI is installed.
+# Pods on NotReady nodes are ignored, so it also succeeds if all up-to-date pods are on such nodes. That happens, for
+# example, before a CNI is installed.
 addon_is_ready() {
   local status generation observed desired updated selector manual nodes is_early=0
   status=$(kubectl --namespace "$2" get "$1" "$3" --output \
@@ -53,7 +54,8 @@ addon_is_ready() {
   ((SECONDS >= began + 20)) || is_early=1
   nodes=$(kubectl get nodes --output 'jsonpath={range .items[*]} {.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{end}') || return 1
   if ((updated == 0)); then
-    # A node that is down can use up maxUnavailable, so the rollout creates no new pod. Do not fail in that case.
+    # The pod on a node that is down counts against maxUnavailable, which can stall the rollout. So accept that there is
+    # no new pod if any node is NotReady.
     [[ $is_early == 0 && ($nodes == *=False* || $nodes == *=Unknown*) ]] || ! echo "no new pod was created"
     return
   fi

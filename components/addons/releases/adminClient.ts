@@ -66,7 +66,7 @@ export function adminClient(
             KUBECONFIG_TEXT,
         });
     const downloading = (files: readonly PinnedFile[]): Values => ({
-        // Prevent concurrent downloads on this machine: scripts with the same value of $NODE share a lock.
+        // $NODE names the lock that the script takes. Using the machine's name prevents concurrent downloads on it.
         NODE: admin.name,
         PINS: files.map(({ sha256 }) => sha256),
         ...downloadValues({ ...access, downloads: [...helmDownloads, ...fileDownloads(files)] }),

@@ -14,13 +14,13 @@ describe("the health rule for the virtual address", () => {
             title: "reports that several machines hold the address",
             machines: { "control-plane-1": has, "control-plane-2": has, "control-plane-3": shares },
             expected: [
-                "wrong, cluster, cluster: control-plane-1 and control-plane-2 have the virtual address at the same time",
+                "wrong, cluster, cluster: control-plane-1 and control-plane-2 have the virtual IP at the same time",
             ],
         },
         {
             title: "reports that no machine holds the address",
             machines: { "control-plane-1": shares, "control-plane-2": shares },
-            expected: ["wrong, cluster, cluster: no machine has the virtual address"],
+            expected: ["wrong, cluster, cluster: no machine has the virtual IP"],
         },
         {
             title: "does not report a missing address that an unreachable machine may hold",
