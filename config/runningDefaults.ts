@@ -18,8 +18,8 @@ export function withRunningDefaults(
 ): Readonly<Record<string, string>> {
     const hasCilium = ciliumVersion !== undefined && /cilium/i.test(texts["cni"] ?? "");
     const chart = knownCharts.find(({ version }) => hasCilium && version === ciliumVersion);
-    // Leave `hubbleRenewal` and `ciliumChart` unset if the cluster already uses their defaults. Setting them would make
-    // the second `pulumi up` show a config change that the user did not make.
+    // Leave `hubbleRenewal` and `ciliumChart` unset if the cluster uses their defaults. They were unset in the first
+    // `pulumi up`, so filling them in would make the second one show a config change that the user did not make.
     const running = {
         ...(kubernetesVersion ? { kubernetesVersion } : {}),
         ...(hasCilium && !hubbleRenewal ? { hubbleRenewal: "false" } : {}),

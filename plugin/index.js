@@ -1,13 +1,16 @@
 "use strict";
-/* Serves KubeadmCluster as a provider for all Pulumi languages. Pulumi infers the schema from the types of index.ts. */
+/*
+ * A Pulumi provider that makes the KubeadmCluster component available in every Pulumi language. Pulumi infers the
+ * provider's schema from the types in index.ts.
+ */
 const { provider } = require("@pulumi/pulumi");
 const { ComponentProvider } = require("@pulumi/pulumi/provider/experimental");
 require("../scripts/runInOnePiece")(module, "index.ts");
 
 /*
- * Avoids the confusing serialization error that the Pulumi SDK prints when an output's promise is rejected. If the
- * arguments are invalid, this subclass's outputs never resolve. The provider below gets the validation error from
- * `accepted()` instead.
+ * Invalid arguments would normally reject the promises behind the component's outputs, and the Pulumi SDK would print a
+ * confusing serialization error. This subclass leaves those promises pending instead. The provider below awaits
+ * `accepted()`, which throws the validation error.
  */
 class KubeadmCluster extends module.exports.KubeadmCluster {
     accepted() {

@@ -85,8 +85,8 @@ export const rules: readonly Rule[] = [
     {
         name: "kubernetes-end-of-life",
         description: "The Kubernetes version still gets security fixes.",
-        // Only advisory: a version reaches end of life without any config change, and that must not block urgent
-        // updates.
+        // Only advisory: an unchanged cluster starts to violate this rule as time passes, and that must not block
+        // urgent updates.
         enforcementLevel: "advisory",
         checksApiServer: true,
         problems: (resource, { now, days }) => {

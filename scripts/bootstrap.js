@@ -39,7 +39,7 @@ function checkFlags() {
     var refusal = require("./npm-flags.js").currentRefusal();
     if (refusal !== undefined) {
         console.error(refusal);
-        // Exit with 2. For the `status` and `review` commands, 1 means that the command ran and found something.
+        // Exit with 2, because `status` and `review` use exit code 1 to report their findings.
         process.exit(2);
     }
 }

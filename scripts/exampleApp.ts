@@ -33,7 +33,7 @@ main(process.argv.slice(2).join(" ") || "up").catch((error: unknown) => {
 async function main(action: string): Promise<void> {
     if (action !== "up" && action !== "destroy") {
         throw new Error(
-            `${action} is not an action; use npm run app, or npm run app destroy. PULUMI_STACK selects the cluster`,
+            `unknown argument "${action}"; use npm run app or npm run app destroy (PULUMI_STACK selects the cluster)`,
         );
     }
     const cluster = await locateStack({});
@@ -104,8 +104,8 @@ async function install(): Promise<void> {
 }
 
 /**
- * Creates a Pulumi stack if it is missing, and returns the path of its config file. The file works only with the
- * cluster's Pulumi passphrase. It is therefore kept in the cluster's state folder, which `npm stop` deletes.
+ * Creates a Pulumi stack if it is missing, and returns the path of its config file. The file is tied to the cluster's
+ * Pulumi passphrase, so it is kept in the cluster's state folder, where `npm stop` deletes it along with the cluster.
  */
 async function selectStack(app: Stack, settings: string): Promise<string> {
     const [created, file] = [join(app.project, `Pulumi.${app.name}.yaml`), join(app.folder, settings)];

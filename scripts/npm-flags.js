@@ -3,9 +3,10 @@
  * Finds the flags that npm kept for itself because no "--" preceded them. This is plain JavaScript without
  * dependencies, because it runs before node_modules exists.
  *
- * The arguments are read from the debug log that npm has open, because the other sources are unreliable. npm overwrites
- * its /proc/PID/cmdline. The npm_config_* variables mix flags with .npmrc and the environment, and omit flags that
- * equal a default, such as --save.
+ * npm's arguments are read from its debug log, because the other sources are unreliable:
+ * - npm overwrites its /proc/PID/cmdline.
+ * - The npm_config_* variables also hold settings from .npmrc and the environment. They omit flags that equal a
+ *   default, such as --save.
  */
 const { existsSync, readdirSync, readFileSync, readlinkSync } = require("node:fs");
 

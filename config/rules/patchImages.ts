@@ -32,8 +32,8 @@ export function patchImageProblem(patch: { target: string; content: string }, ve
 }
 
 /**
- * Rejects a CoreDNS tag that is unknown to kubeadm or newer than kubeadm's default. kubeadm would fail to migrate the
- * Corefile from such a version.
+ * Rejects a CoreDNS tag that is unknown to kubeadm or newer than kubeadm's default. On later updates, kubeadm migrates
+ * the Corefile from the running CoreDNS version, and fails if that version is unknown or newer.
  */
 function corednsProblem(tag: string, version: string): string | undefined {
     const own = findMinor(version)?.corednsImage;

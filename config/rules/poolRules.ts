@@ -6,11 +6,11 @@ import { didYouMean, isDnsLabel } from "../../base/names";
 import { nodeNames, poolNameOf } from "./nodes";
 import { numberedNodes, toMebibytes } from "../pools";
 
-/** Forbidden names in `workerPools`. For example, a pool "etcd" would name a node etcd-1, like an etcd machine. */
+/** Forbidden names in `workerPools`. For example, node etcd-1 of a pool "etcd" would clash with an etcd machine. */
 const reservedNames = ["control-plane", "worker", "etcd", "load-balancer", "bastion"];
 /**
- * Maximum length of a pool name. A node name adds a dash and up to five digits, and must fit the 63 characters of a DNS
- * label.
+ * Maximum length of a pool name. A node name is the pool name plus a dash and up to five digits, and must fit in a DNS
+ * label (63 characters).
  */
 const nameLimit = 57;
 /** Minimum memory of a worker in MiB; preflight.sh checks the same limit. */

@@ -98,8 +98,8 @@ function kubeconfigFlags(path: string): Record<string, string> {
 }
 
 /**
- * Maps a field path, such as `authorization.mode`, to the values that validation accepts. An empty string means "not
- * set" to Kubernetes.
+ * Maps a field path, such as `authorization.mode`, to the only values that a user may set. Kubernetes treats an empty
+ * string as "not set".
  */
 export type RequiredFields = Readonly<Record<string, readonly Json[]>>;
 

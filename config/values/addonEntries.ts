@@ -104,7 +104,7 @@ function sourceOf(kind: "chart" | "manifest", fields: Readonly<Record<string, Js
     return file === undefined ? { yaml: optionalField(fields, "yaml", text) ?? "" } : { file };
 }
 
-/** The URL without its scheme, which is also the file's path in a mirror. */
+/** Validates a download URL, and returns it as HOST/PATH. A download mirror stores the file under that path. */
 function downloadPath(value: Json, kind: "chart" | "manifest"): string {
     const given = url(value);
     const shown = quoted(maskCredentials(given).replace(/\?.*/, "?…"));

@@ -12,9 +12,7 @@ export interface NamedKubeconfig {
 
 const dnsLabel = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const dnsLabelRule = 'lower-case letters, digits and "-", with a letter or digit at both ends';
-/**
- * A kubeconfig's name must be short: it is only one part of the certificate's CN, which is limited to 64 characters.
- */
+/** Maximum length of a kubeconfig's name. It becomes part of the certificate's CN, which allows only 64 characters. */
 const longestName = 32;
 const defaultDays = 365;
 /** The maximum lifetime of a kubeconfig's certificate. It equals the lifetime of the CAs that this program creates. */

@@ -74,7 +74,7 @@ function authority(value: Json): GivenAuthority {
     return { certPem: certificate.toString(), keyPem: pemOf(key) };
 }
 
-/** Accepts PKCS #1, SEC 1 and PKCS #8, with any line endings and indentation. */
+/** Parses a PEM private key in PKCS #1, SEC 1 or PKCS #8 format. Accepts any line endings and indentation. */
 function privateKey(value: Json): KeyObject {
     const pem = typeof value === "string" ? value.replaceAll(/\\[nr]/g, "") : "";
     const [block, ...others] = pem.matchAll(/-----BEGIN ((?:[A-Z]+ )?PRIVATE KEY)-----(.*?)-----END/gs);

@@ -240,7 +240,7 @@ export function messageOf(error: unknown): string {
 /** Matches the string and number tokens of JSON. */
 const tokens = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?/gi;
 
-/** Quotes an integer token that JavaScript would round, so that a long id keeps all its digits. */
+/** Quotes a JSON integer that is too large for a JavaScript number, so that parsing does not round it. */
 function quoteUnsafeInteger(token: string): string {
     return /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${token}"` : token;
 }

@@ -36,8 +36,8 @@ function isLine(value: Json | undefined): value is string {
 }
 
 /**
- * Parses YAML with every scalar as a string, so that a numeric password is not altered. Returns null if it does not
- * parse.
+ * Parses YAML with every scalar as a string, so that a password such as 007 does not become the number 7. Returns null
+ * if the YAML is invalid.
  */
 export function parseAsStrings(text: string): Json {
     try {

@@ -40,7 +40,7 @@ function versionProblems(candidate: Candidate): string[] {
 
 function tagProblems({ version, commit, taggedCommit = commit, earlierTags }: Candidate): string[] {
     if (taggedCommit !== commit) {
-        return [`tag: v${version} is on another commit, ${taggedCommit.slice(0, 7)}; raise the version`];
+        return [`tag: v${version} already points to commit ${taggedCommit.slice(0, 7)}; choose a higher version`];
     }
     const released = earlierTags.filter((tag) => tag.startsWith("v")).map((tag) => tag.slice(1));
     const newest = released.filter(isVersion).sort(compare).at(-1) ?? version;

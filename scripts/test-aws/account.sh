@@ -44,8 +44,8 @@ volumes() {
   done
 }
 
-# of_iam KIND TYPE: prints the IAM roles or instance profiles that have the stack's tag. IAM's listings omit tags, so
-# each entry is fetched separately.
+# of_iam role Role, or of_iam instance-profile InstanceProfile: prints the IAM resources of that kind that have the
+# stack's tag. IAM's listings omit tags, so each resource is fetched separately.
 of_iam() {
   local names name tags
   names=$(query_aws "${2}s[?starts_with($2Name, 'machines-')].$2Name" iam "list-$1s") || return

@@ -60,8 +60,8 @@ destroy() {
   local round is_stopped
   for round in 1 2 3; do
     ((round == 1)) || sleep 60
-    # Remove any stack lock left by a killed Pulumi. Round 1 skips this step for a local backend, where `pulumi_kubeadm
-    # destroy` normally removes the lock.
+    # Remove any stack lock left by a killed Pulumi process. With a local backend, the destroy command below normally
+    # removes the lock itself, so the first attempt skips this.
     if ((round > 1)) || [[ ! -d $STATE/backend ]]; then pulumi_kubeadm pulumi cancel --yes &>/dev/null; fi
     is_stopped=true
     pulumi_kubeadm destroy || is_stopped=false

@@ -33,7 +33,7 @@ describe("a release", () => {
         {
             title: "its tag on another commit",
             given: { taggedCommit: "b".repeat(40) },
-            expected: "tag: v1.2.0 is on another commit, bbbbbbb; raise the version",
+            expected: "tag: v1.2.0 already points to commit bbbbbbb; choose a higher version",
         },
         {
             title: "an existing higher version",
