@@ -24,7 +24,7 @@ export interface Effect extends Impact {
     readonly cause: string;
 }
 
-/** Builds the preview entry for a change to `nodes`, as a one-item list. The list is empty if `nodes` is empty. */
+/** Returns a list with one `Effect` on `nodes`, or an empty list if there are no nodes. */
 export function effectOn(nodes: readonly string[], impact: Impact | string, cause = ""): Effect[] {
     return nodes.length === 0 ? [] : [{ nodes, ...(typeof impact === "string" ? { text: impact } : impact), cause }];
 }

@@ -10,8 +10,8 @@ export function setsServingCertificate(kubelet: object, patches: Readonly<Record
 }
 
 /**
- * Whether the cluster CA signs every kubelet's serving certificate. False with autoscaling pools, whose kubelets use
- * self-signed certificates.
+ * Whether the cluster CA signs every kubelet's serving certificate. False if the user configures those certificates, or
+ * if there are autoscaling pools, whose kubelets use self-signed certificates.
  */
 export function areKubeletsVerifiable(config: ClusterConfig): boolean {
     return (

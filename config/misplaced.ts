@@ -11,10 +11,7 @@ interface Entry {
     readonly isInFirstDocument: boolean;
 }
 
-/**
- * Settings of the AWS provider that have the same names as pulumi-kubeadm keys. They must not be reported as having the
- * wrong prefix.
- */
+/** Valid AWS provider settings that look like pulumi-kubeadm keys with the wrong prefix, and must not be reported. */
 const providerKeys = ["aws:httpProxy", "aws:noProxy"];
 
 /** Reports keys of a stack file that Pulumi would silently ignore, each with its line and the fix. */

@@ -31,8 +31,8 @@ export function keepalivedConfig({
     // Without peers, list the virtual IP as a dummy peer. An empty list would switch keepalived to multicast, which
     // briefly drops the virtual IP.
     const others = peers.length === 0 ? [virtualAddress] : peers;
-    // Keeps ingress working when all API servers are down, by giving priority to machines on which HAProxy is running.
-    // This check omits curl's --fail, so even an HTTP error from HAProxy counts as success.
+    // A second health check that raises the VRRP priority while HAProxy is running, even if all API servers are down.
+    // Ingress traffic then still reaches a working HAProxy. curl has no --fail here, so any HTTP response passes.
     const runs = `
 vrrp_script runs {
     script "/usr/bin/curl --noproxy * --silent --max-time 1 --output /dev/null ${health}"

@@ -87,8 +87,8 @@ export interface Platform {
     /** Machines that run HAProxy; empty if the platform has its own load balancer or needs none. */
     readonly loadBalancers: readonly Machine[];
     /**
-     * Keeps Pulumi from replacing both load balancers at once. Call it with the resources that install HAProxy.
-     * The machine `load-balancer` then waits until HAProxy is installed on `load-balancer-2`.
+     * A callback that takes the resources that install HAProxy. It makes the machine `load-balancer` wait for HAProxy
+     * on `load-balancer-2`, so that Pulumi never replaces both load balancers at once.
      */
     readonly whenBalancing?: (balancers: readonly pulumi.Resource[]) => void;
     readonly endpoint: pulumi.Output<Endpoint>;
@@ -121,7 +121,8 @@ export interface Platform {
     /** On AWS: the default region of the snapshot bucket, and the IAM policies that let machines upload to it. */
     readonly s3?: { readonly region: string; readonly grants: readonly pulumi.Resource[] };
     /**
-     * Creates the autoscaling pools after the nodes in `members` have joined. `userData` renders a pool's join script.
+     * Creates the autoscaling pools. `userData` renders the script with which a pool's instances join the cluster.
+     * `members` are the resources to wait for, so that the fixed nodes join first.
      */
     readonly makeSelfJoining?: (
         userData: (pool: SelfJoiningPool) => pulumi.Output<string>,

@@ -55,8 +55,8 @@ export interface PlatformSoftware {
 /** Machine settings that are saved in the stack output `facts`, so that the next `pulumi up` can detect changes. */
 export interface PlatformFacts {
     /**
-     * On platform `hosts`: the address, SSH host key and `identity` of each machine. `identity` is a user-supplied
-     * string that changes when the server is rebuilt.
+     * On platform `hosts`: the address, SSH host key and `identity` of each machine. `identity` is an optional config
+     * value that the user changes to signal that the server was rebuilt.
      */
     readonly machines?: Readonly<Record<string, string>>;
     /** The size of each machine that the platform creates. */

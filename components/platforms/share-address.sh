@@ -61,8 +61,8 @@ install_keepalived() {
   DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=300 install --yes --quiet keepalived >/dev/null
 }
 
-# Prints the desired keepalived configuration plus the old VRRP peers. A machine that is about to be removed must keep
-# receiving VRRP packets, or it would also claim the virtual IP.
+# Prints the desired keepalived configuration, but keeps the VRRP peers that are being removed from the cluster. Those
+# machines still run keepalived, and would take over the virtual IP if they stopped receiving VRRP advertisements.
 with_leaving_peers() {
   local described leaving="" heading="unicast_peer {"
   described=$(<"$address_config")
@@ -77,15 +77,15 @@ peers_in() {
   sed --quiet '/unicast_peer {/,/}/ s/^ *\([0-9.]*\)$/\1/p' "$1"
 }
 
-# Whether any machine holds the virtual IP. Even a refused connection proves that one does.
+# Whether any machine holds the virtual IP. "Connection refused" counts as yes, because a machine answered at that IP.
 address_is_held() {
   local seen
   [[ -z $(ip -4 address show to "$VIRTUAL_ADDRESS") ]] || return 0
   seen=$(timeout 2 bash -c "exec 3<>/dev/tcp/$VIRTUAL_ADDRESS/6443" 2>&1) || [[ $seen == *"Connection refused"* ]]
 }
 
-# Removes the keepalived setup when Pulumi deletes this script's resource. If a replacement resource has already run on
-# this machine, keepalived keeps running and only the old VRRP peers are removed.
+# Runs when Pulumi deletes the resource that ran this script, and removes the keepalived setup. If Pulumi is only
+# replacing that resource and has already created the new one, keepalived keeps running and just drops the old peers.
 delete_share() {
   local sum
   [[ -e $address_shares ]] || return 0

@@ -7,8 +7,8 @@ export interface Revision {
 }
 
 /**
- * Formats each worker's `Revision` for the stdin of the pool's rollout step.
- * Workers with the same `Revision` share a line, such as "machine=CHECKSUM node=CHECKSUM worker-1 worker-2".
+ * Formats the workers' checksums as text, which becomes the `stdin` input of the pool's rollout resource.
+ * Workers with the same checksums share a line, such as "machine=CHECKSUM node=CHECKSUM worker-1 worker-2".
  */
 export function formatRevisions(revisions: ReadonlyMap<string, Revision>): string {
     const groups = new Map<string, string[]>();

@@ -7,9 +7,9 @@ export interface WorkerRecord extends Revision {
 }
 
 /**
- * Marks a worker that is waiting to be updated. A rollout begins by replacing the configuration checksum in
- * `WorkerRecord.machine` with this value. After an interruption, the next rollout therefore still updates the worker,
- * even if the user has reverted the configuration.
+ * The status of a worker that is waiting to be updated. When a rollout starts, it writes this value to the ConfigMap in
+ * place of the worker's checksum. The value never matches a real checksum, so if the rollout is interrupted, the next
+ * one still updates the worker, even if the user has reverted the configuration.
  */
 export const pending = "pending";
 /**

@@ -48,8 +48,8 @@ export function storeAdmit(name: string, context: NodeContext, opts: pulumi.Cust
 }
 
 /**
- * Builds the command that runs admit.sh to create a worker's bootstrap token. The command waits until admit.sh exists,
- * because a machine that was just replaced may not have the script yet.
+ * Builds the command that runs admit.sh to create a worker's bootstrap token. The command first waits for the script to
+ * exist, because the machine that runs kubectl may have just been replaced.
  */
 export function admitCall(args: NodeArgs, token: pulumi.Output<string>): Call {
     const values = Object.entries(admitValues(args, token)).filter(([name]) => name !== "KUBECONFIG_TEXT");

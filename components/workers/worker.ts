@@ -52,8 +52,8 @@ export class Worker {
             {
                 server: runtime.server,
                 triggers: [machine.identity],
-                // Rerun prepare.sh after a failed `pulumi up`, so that the join is retried with the current settings. A
-                // new machine gets a new `admission.since` timestamp on every `pulumi up` until one run succeeds.
+                // For a new machine, this timestamp changes on every `pulumi up` until one succeeds. The change reruns
+                // prepare.sh, so that a failed join is retried with the current settings.
                 stdin: admission.since,
                 reads: [this.identity, machine.connection, machine.address, context.endpoint],
                 run: (signal) => runtime.slots(() => this.prepare(signal)).then(() => ""),
@@ -71,7 +71,8 @@ export class Worker {
         const { identity, surges = false } = args.machine;
         const name = resourceNameOf(args.machine);
         const sysctls = sysctlStep(`${name}-sysctls`, args.machine, args.context.sysctls, prepared, { parent });
-        // Deleting this Pulumi resource drains and deletes the node, so the resource's URN must never change.
+        // Never change this resource's URN. Pulumi would delete the old resource, and its delete command drains the
+        // node and removes it from the cluster.
         const admitted = new RemoteScript(
             `${name}-admit`,
             { ...admitCall(args, token), identity, surges, onUpdate: "run", onDelete: "run", limitSeconds: 3000 },

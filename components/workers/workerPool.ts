@@ -42,8 +42,8 @@ export class WorkerPool extends pulumi.ComponentResource {
         private readonly args: WorkerPoolArgs,
         opts: pulumi.ComponentResourceOptions,
     ) {
-        // Never change this type token. It is part of the workers' URNs, so Pulumi would delete their resources, which
-        // removes the workers from the cluster.
+        // Never change this type token, which is part of the URNs of all child resources. Pulumi would delete the
+        // resources with the old URNs, and that removes the workers from the cluster.
         super("kubeadm:index:Node", `${name}-pool`, describePool(args.pool, args.config, args.context), opts);
         this.workers = args.nodes.map((node) => new Worker(node, args, this));
     }
@@ -66,10 +66,10 @@ export class WorkerPool extends pulumi.ComponentResource {
             {
                 server: this.args.server,
                 stdin: revisions.apply((all) => formatRevisions(new Map(Object.entries(all)))),
-                // This trigger makes the rollout wait for the joins. With `dependsOn`, one failed join would make
-                // Pulumi skip the whole rollout.
-                // Keep the format: the resource name plus 8 hex digits. The digits vary between previews, and
-                // `npm run review` ignores such a suffix when it compares plans.
+                // Wait for the workers to join by computing this input from the join results. `dependsOn` would also
+                // wait, but then one failed join would make Pulumi skip the whole rollout.
+                // Keep the format "resource name + 8 hex digits". The checksum differs between previews, and
+                // `npm run review` ignores that difference only in values of this format.
                 triggers: [pulumi.output(ids).apply((all) => `${this.name}-rollout${checksum(all).slice(0, 8)}`)],
                 run: async (signal) => {
                     await this.rollOut(await ids, await resolveKnown(revisions), signal);

@@ -12,7 +12,7 @@ export function autoscalingRules({ workerPools, platform }: ClusterConfig, { aut
     );
 }
 
-/** Validates one autoscaling pool. Pass a name in `platform` only to report that this platform cannot autoscale. */
+/** Validates one autoscaling pool. `platform` is the platform's name if it cannot autoscale, otherwise undefined. */
 function problems(key: string, { autoscaling, labels }: WorkerPool, platform: string | undefined): string[] {
     const { min, max } = autoscaling ?? { min: 0, max: 0 };
     return [
@@ -27,7 +27,7 @@ function problems(key: string, { autoscaling, labels }: WorkerPool, platform: st
             .filter(isReservedLabel)
             .map(
                 (label) =>
-                    `${key}: label ${label}: this label is reserved, so a node that joins by itself cannot set it; ` +
+                    `${key}: label ${label}: this label is reserved by Kubernetes and cannot be set on an autoscaling pool; ` +
                     "use the prefix node.kubernetes.io/ or one of your own, such as example.com/",
             ),
     ];

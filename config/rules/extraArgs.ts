@@ -39,7 +39,7 @@ const removedFlags: readonly { key: ExtraArgsKey; flag: RegExp; since: number; i
     },
 ];
 
-/** The host paths mounted into the etcd static pod, which cannot have extra volumes. */
+/** The host paths that kubeadm mounts into the etcd static pod. kubeadm has no `extraVolumes` for etcd. */
 const etcdMounts = ["/etc/kubernetes/pki/etcd", "/var/lib/etcd"];
 
 /**

@@ -28,7 +28,7 @@ const managedKubeletFields: Readonly<Record<string, string>> = {
     registerNode: "must stay true, or nodes cannot join; leave it out",
     registerWithTaints: "cannot be set here; set controlPlaneTaints, workerTaints or the taints of a pool",
     serverTLSBootstrap:
-        "makes kubelets wait for certificates that nothing approves, so logs and exec fail on every node; leave it out",
+        "makes kubelets wait for CSRs that no controller approves, so logs and exec fail on every node; leave it out",
     staticPodPath: "cannot change: kubeadm writes its manifests to the default folder; leave it out",
 };
 

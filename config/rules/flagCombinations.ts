@@ -7,7 +7,7 @@ import { patchesOf } from "./patchContents";
 /** Maps an authorization mode to the API server flag that names its required configuration file. */
 const modeFiles = { ABAC: "authorization-policy-file", Webhook: "authorization-webhook-config-file" };
 
-/** The API server validates these flags only if it writes an audit log. */
+/** Checks for the audit log flags. Like the API server, apply them only if an audit log is enabled. */
 const auditLogChecks: Checks = {
     ...forAll(
         ["audit-log-maxage", "audit-log-maxbackup", "audit-log-maxsize"],

@@ -47,7 +47,7 @@ function enabledProblem(values: readonly string[]): string | undefined {
     const plugins = commaSeparated(values);
     return plugins.includes(nodeRestriction)
         ? undefined
-        : `: "${plugins.join(",")}" lacks ${nodeRestriction}, which stops a kubelet from modifying other nodes; ` +
+        : `: "${plugins.join(",")}" lacks ${nodeRestriction}, so a kubelet could modify other nodes; ` +
               `write ${[nodeRestriction, ...plugins].join(",")}`;
 }
 

@@ -4,7 +4,7 @@ import { goBoolean } from "../values/goSyntax";
 import type { ExtraArgs } from "../values/readers";
 import { flagProblem } from "./flags";
 
-/** Restricts a kubelet flag to the `accepted` values. `reason` is the error message for any other value. */
+/** A restriction on a kubelet flag: the error message for a rejected value, followed by the accepted values. */
 type Managed = readonly [reason: string, ...accepted: (string | boolean | undefined)[]];
 
 /** Validates `kubeletExtraArgs` of the cluster, of each pool and of each node. */
@@ -38,7 +38,7 @@ function splittingProblem(values: readonly string[]): string | undefined {
     const split = values.find((value) => /[\s"'\\\p{C}]/u.test(value));
     return split === undefined
         ? undefined
-        : `: ${JSON.stringify(split)} would not reach the kubelet intact; remove whitespace, quotes and backslashes`;
+        : `: ${JSON.stringify(split)} contains characters that cannot be passed to the kubelet; remove whitespace, quotes and backslashes`;
 }
 
 function managedProblem(managed: Managed | undefined, values: readonly string[]): string | undefined {
@@ -67,7 +67,7 @@ function clusterFlags({ dnsDomain, allowCgroupV1 }: ClusterConfig): Record<strin
         "cgroup-driver": required("systemd"),
         "client-ca-file": required("/etc/kubernetes/pki/ca.crt"),
         "cloud-provider": [
-            "is not built into the kubelet; set the flag to external, and install a cloud controller manager",
+            "is not supported, because the kubelet has no in-tree cloud providers; set the flag to external, and install a cloud controller manager",
             "external",
             "",
         ],

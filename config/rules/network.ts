@@ -119,8 +119,8 @@ export function policyRules({ cni, networkPolicies }: ClusterConfig): string[] {
  */
 function podRules(config: ClusterConfig): string[] {
     const mask = nodeMask(config);
-    // Example: a /24 fits 256 - 3 + 2 = 255 pods. Three addresses are reserved: network, bridge and broadcast.
-    // Two pods need no address, because they use the host network: kube-proxy and flannel.
+    // Example: a /24 has 256 addresses. Subtract 3 for the network, bridge and broadcast addresses. Add 2 for the
+    // kube-proxy and flannel pods, which use the host network and need no address. The limit is 255 pods.
     const limit = 2 ** (32 - mask) - 1;
     const kubelets: [string, Readonly<Record<string, Json>>][] = [
         ["kubelet", config.kubelet],

@@ -54,7 +54,7 @@ export function nodeMaskProblem(flag: string, config: MaskConfig): string | unde
         return `: "${maskText(config) ?? ""}" is not a valid node mask size for podSubnet ${podSubnet}; use ${prefix} to 32`;
     }
     return flag === plainFlag && prefix > defaultMask
-        ? `: kubeadm ignores this flag, and would reject podSubnet ${podSubnet} because it is smaller than the default /24 per node; use ${ipv4Flag}`
+        ? `: kubeadm's validation ignores this flag and assumes a /24 per node, so it would reject podSubnet ${podSubnet} as too small; use ${ipv4Flag}`
         : undefined;
 }
 

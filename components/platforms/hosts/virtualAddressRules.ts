@@ -49,7 +49,7 @@ function pairRules(hosts: ClusterConfig["hosts"]): string[] {
     return first
         ? [
               `virtualAddress: failover is not possible with only one ${loadBalancer}; add ${secondLoadBalancer} to the "hosts" key, ` +
-                  `or rename the existing load balancer to ${admin}, so that the address fails over between the control planes`,
+                  `or rename ${loadBalancer} to ${admin} (a machine that only runs kubectl), so that the control planes share the virtual IP`,
           ]
         : [
               `hosts: ${secondLoadBalancer} requires a first load balancer; add ${loadBalancer}, or remove ${secondLoadBalancer}`,

@@ -4,8 +4,8 @@ import { addressAt, parseSubnet, size } from "../../../base/subnet";
 const loadBalancer = 5;
 const workers = 100;
 /**
- * Subnet offsets for a pair of load balancers. For example, offset 6 in 172.30.0.0/24 is 172.30.0.6.
- * The pair's virtual IP is at offset 5, where a single load balancer would be.
+ * The IP addresses of the two load balancers, as offsets in the subnet: offset 6 in 172.30.0.0/24 is 172.30.0.6.
+ * They share a virtual IP at offset 5. In a cluster with only one load balancer, that machine has offset 5.
  */
 const pair = { "load-balancer": 6, "load-balancer-2": 7 };
 /** The base offset in the subnet for each kind of machine. For example, control-plane-2 is at offset 10 + 2. */

@@ -83,8 +83,8 @@ create_container() {
 }
 
 # Prints a script that installs the SSH keys in the container.
-# The host key is written last, because the container's entrypoint continues as soon as that key exists.
-# The script ends by waiting for sshd, because SSH connections through a bastion are not retried.
+# The host key is written last, because the container's entrypoint takes that file as the signal to start booting.
+# The script then waits for sshd to listen, because Pulumi does not retry a failed SSH connection through a bastion.
 keys_script() {
   cat <<SCRIPT
 set -e

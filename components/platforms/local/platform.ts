@@ -101,7 +101,7 @@ export interface LocalPlatformArgs {
     readonly controlPlaneEndpoint: string;
     /** Id of the cluster's last etcd restore; empty if there was none. */
     readonly origin: string;
-    /** Makes an etcd restore rebuild the machines: they all depend on this resource, and each restore replaces it. */
+    /** A resource that Pulumi replaces on each etcd restore. All machines depend on it, so a restore rebuilds them. */
     readonly data: pulumi.Resource;
     /** The names of the resources in the Pulumi state. */
     readonly existingResources: ReadonlySet<string>;

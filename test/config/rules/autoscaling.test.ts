@@ -64,7 +64,7 @@ describe("an autoscaling pool", () => {
         {
             pool: { ...batch, labels: { "topology.kubernetes.io/zone": "here", "node.kubernetes.io/tier": "a" } },
             problem:
-                `${key}: label topology.kubernetes.io/zone: this label is reserved, so a node that joins by itself cannot set it; ` +
+                `${key}: label topology.kubernetes.io/zone: this label is reserved by Kubernetes and cannot be set on an autoscaling pool; ` +
                 "use the prefix node.kubernetes.io/ or one of your own, such as example.com/",
         },
     ];

@@ -242,7 +242,7 @@ describe("extra flags", () => {
             },
             expected: [
                 'apiServerExtraArgs: enable-admission-plugins: "AlwaysPullImages,EventRateLimit" lacks NodeRestriction, ' +
-                    "which stops a kubelet from modifying other nodes; write NodeRestriction,AlwaysPullImages,EventRateLimit",
+                    "so a kubelet could modify other nodes; write NodeRestriction,AlwaysPullImages,EventRateLimit",
                 "apiServerExtraArgs: disable-admission-plugins: ServiceAccount must stay enabled; the cluster needs NodeRestriction " +
                     "to limit kubelets and ServiceAccount to give pods tokens, so do not list either in this flag",
             ],

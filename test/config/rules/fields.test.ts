@@ -23,7 +23,7 @@ describe("fields of the kubelet and of kube-proxy", () => {
                 },
             },
             expected: [
-                "kubelet: serverTLSBootstrap makes kubelets wait for certificates that nothing approves, " +
+                "kubelet: serverTLSBootstrap makes kubelets wait for CSRs that no controller approves, " +
                     "so logs and exec fail on every node; leave it out",
                 "kubelet: registerNode must stay true, or nodes cannot join; leave it out",
                 "kubelet: port cannot change: firewall rules and health checks use the default port; leave it out",

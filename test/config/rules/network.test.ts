@@ -142,8 +142,8 @@ describe("the network", () => {
                 controllerManagerExtraArgs: { "node-cidr-mask-size": 28 },
             },
             expected: [
-                "controllerManagerExtraArgs: node-cidr-mask-size: kubeadm ignores this flag, and would reject podSubnet 10.244.0.0/25 " +
-                    "because it is smaller than the default /24 per node; use node-cidr-mask-size-ipv4",
+                "controllerManagerExtraArgs: node-cidr-mask-size: kubeadm's validation ignores this flag and assumes a /24 per node, " +
+                    "so it would reject podSubnet 10.244.0.0/25 as too small; use node-cidr-mask-size-ipv4",
             ],
         },
         {
