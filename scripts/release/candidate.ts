@@ -38,7 +38,10 @@ interface Manifest {
     readonly main: string;
     readonly types: string;
     readonly files: readonly string[];
+    readonly dependencies?: Readonly<Record<string, string>>;
 }
+
+const template = "examples/cluster/package.json";
 
 /** Collects the version, changelog and git status of the commit to be released. Contacts no remote. */
 export function readCandidate(): Candidate {
@@ -49,7 +52,10 @@ export function readCandidate(): Candidate {
         name,
         version,
         isPrivate,
-        otherVersions: Object.fromEntries(others.map((file) => [file, manifestOf(file).version])),
+        otherVersions: {
+            ...Object.fromEntries(others.map((file) => [file, manifestOf(file).version])),
+            [`${template}, dependency ${name}`]: versionInTemplate(name),
+        },
         changelog: read("CHANGELOG.md", String),
         today: new Date().toISOString().slice(0, 10),
         commit,
@@ -61,6 +67,12 @@ export function readCandidate(): Candidate {
         promised: [main, types, ...files],
         untested: pendingScenarios(readScenarios(), readResults()).map(({ name }) => name),
     };
+}
+
+/** The version of this package that the template depends on, either directly or through the name of a tarball. */
+function versionInTemplate(name: string): string {
+    const dependency = manifestOf(template).dependencies?.[name] ?? "missing";
+    return dependency.replace(`file:${name}-`, "").replace(/\.tgz$/, "");
 }
 
 function remote(): Candidate["remote"] {

@@ -16,6 +16,7 @@ describe("npm run release", () => {
             "package.json": JSON.stringify({ name: "a", version, main: "a.js", types: "a.d.ts", files: ["a.d.ts"] }),
             "package-lock.json": JSON.stringify({ version, packages: {} }),
             "plugin/package.json": JSON.stringify({ version }),
+            "examples/cluster/package.json": JSON.stringify({ dependencies: { a: `file:a-${version}.tgz` } }),
             "CHANGELOG.md": `## Unreleased\n\n## 1.2.0 - 2026-05-01\n\n${notes}\n## 1.1.0 - 2026-04-01\n\n- Zones.\n`,
             "a.js": "exports.KubeadmCluster = exports.machineUserData = () => {};",
             "a.d.ts": "",
@@ -50,6 +51,22 @@ describe("npm run release", () => {
         assert.equal(status, 1);
         assert.match(stderr, /^release 1.2.0 has 2 problems:\n {2}tag: .*\n {2}working tree: changed files: LICENSE;/);
     });
+
+    for (const [dependency, version] of [
+        ["file:a-1.1.0.tgz", "1.1.0"],
+        ["file:a-1.2.0-rc.1.tgz", "1.2.0-rc.1"],
+        ["1.1.0", "1.1.0"],
+        [undefined, "missing"],
+    ]) {
+        it(`refuses a template whose dependency on the package is ${dependency ?? "missing"}`, () => {
+            folder.write("examples/cluster/package.json", JSON.stringify({ dependencies: { a: dependency } }));
+
+            const { status, stderr } = release();
+
+            assert.equal(status, 1);
+            assert.ok(stderr.includes(`cluster/package.json, dependency a: its version is ${version};`), stderr);
+        });
+    }
 
     it("refuses while a scenario has not passed", () => {
         folder.write("test/e2e/scenarios/dayTwo/upgrade.ts", "");
