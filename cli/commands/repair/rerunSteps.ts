@@ -25,7 +25,8 @@ export async function rerunSteps(steps: readonly string[], paths: readonly strin
     const objects = described.inventory?.objects.filter(({ path }) => paths.includes(path)) ?? [];
     if (objects.some(({ manager }) => manager === "kubeadm")) {
         // These annotations record which configuration kubeadm last applied. Remove them, so that kubeadm recreates its
-        // objects the next time the node setup script (settle.sh) runs on a control plane.
+        // objects the next time the node setup script (settle.sh) runs on a control plane. Do this before the check for
+        // pending changes: if that check fails, the `--replace` command that it suggests needs the annotations gone too.
         await patchObject(access, pathOf(stubOf("ConfigMap", "kubeadm-config")), () =>
             withoutAnnotations("pulumi-kubeadm/described", "pulumi-kubeadm/addons"),
         );
