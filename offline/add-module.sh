@@ -19,7 +19,7 @@ main() {
   echo "$name-$version" >>"$here/unaligned.txt"
 }
 
-# The newest module of the same minor version, or else the newest of all.
+# Prints the folder of the newest $name module with the requested minor version, or else of the newest $name module.
 closest_module() {
   { compgen -G "$modules/$name-$(cut -d . -f 1,2 <<<"$version").*" || compgen -G "$modules/$name-*"; } |
     sort --version-sort | tail -n 1

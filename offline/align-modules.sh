@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Makes the Go modules in modules/ use the same version of each shared dependency, so that it is compiled only once.
 # The newest required version wins. With --check, only lists the outdated dependencies.
-# Only modules that do not match $optional decide the version, so changing an optional module never makes `npm start`
-# recompile the others. Optional modules still get the upgrades. Modules listed in unaligned.txt are ignored.
+# Modules that match $optional receive upgrades, but never cause upgrades in other modules. Changing an optional module
+# therefore never makes `npm start` recompile the others. Modules listed in unaligned.txt are ignored.
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/modules"
 export LC_ALL=C GOTOOLCHAIN=${GOTOOLCHAIN:-local} GOWORK=off GOFLAGS=-mod=mod
@@ -46,7 +46,7 @@ older_requirements() {
 }
 
 # Prints the upgrades to skip as "MODULE PREFIX" lines, where PREFIX matches the start of a dependency's PATH@VERSION.
-# The program being built (`tool` in go.mod) must keep its pinned version. Banned versions (`exclude`) are skipped too.
+# A module never upgrades the program that it builds (`tool` in go.mod), and never upgrades to a version in `exclude`.
 kept_versions() {
   lines_of tool | sed --regexp-extended 's#^([^ ]+ (github\.com/)?[^/]+/).*#\1#'
   lines_of exclude | sed --regexp-extended 's#^([^ ]+ [^ ]+) ([^ ]+).*#\1@\2#'

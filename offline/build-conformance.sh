@@ -85,8 +85,8 @@ make_root() {
   echo 'hosts: files dns' >etc/nsswitch.conf
 }
 
-# add_image FIELDS: adds the image $name, with the JSON fields FIELDS in its config. Each image gets its own data.json,
-# because the tests tell images apart by image ID and by the .jpg name in that file.
+# add_image FIELDS: adds the image $name, with the JSON fields FIELDS in its config. Each image gets a different
+# data.json, because some tests need distinct image IDs, and others identify an image by the .jpg name in that file.
 add_image() {
   local short=${name##*/}
   mkdir -p own

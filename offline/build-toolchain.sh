@@ -26,7 +26,7 @@ build() {
   begin_steps
   go_step "Pulumi ${version#v}" pulumi \
     -ldflags "$strip -X github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=$version" tool
-  # Wait for the CLI build (step_jobs=1), so that later steps reuse its compiled packages.
+  # step_jobs=1 delays this build until the CLI is built, so that the remaining builds reuse its compiled packages.
   step_jobs=1 go_step "language host for Node" language-nodejs -ldflags "$strip" tool
   go_step "tls and random plugins" providers -ldflags "$strip" \
     ./pulumi-resource-tls ./pulumi-resource-random

@@ -79,7 +79,7 @@ wait_for_step() {
 }
 
 wait_for_steps() {
-  # A dry run (ONLY_PLAN) exits here, having listed the slow build steps. Only quick packaging steps follow.
+  # A dry run (ONLY_PLAN) lists only the slow build steps, so it exits here, before the quick packaging steps.
   [[ -z ${ONLY_PLAN:-} ]] || exit 0
   while ((${#running[@]} > 0)); do
     wait_for_step

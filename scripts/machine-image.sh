@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Builds the Docker image of local machines, and the containerd image store that they share. Skips what is up to date.
+# Builds the Docker image for the containers that act as a local cluster's machines, and the containerd image store that
+# those machines share. Skips what is up to date.
 set -o errexit -o nounset -o pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -25,8 +26,8 @@ main() {
   fi
 }
 
-# Prints the tasks that this script would do, and exits. If Docker is stopped, the machine image is assumed to exist if
-# the image store does, since the store is filled from that image.
+# Prints the tasks that this script would do, and exits. A stopped Docker cannot be asked whether the machine image
+# exists. In that case, an existing containerd image store counts as proof, because creating it needs the machine image.
 plan() {
   [[ -e $mirror/containerd ]] || planned machine store
   ! docker info >/dev/null 2>&1 || [[ $(key_of_image) == "$1" ]] || planned machine
@@ -37,7 +38,7 @@ key_of_image() {
   docker image inspect --format '{{index .Config.Labels "key"}}' "$image" 2>/dev/null
 }
 
-# Prints the name of the containerd image store for the mirror's current images. It includes a hash of their list.
+# Prints the name of the containerd image store. The name contains a hash, so it changes when the mirror's images do.
 store_name() {
   echo "containerd-$(list_images | sha256sum | cut -c1-16)"
 }

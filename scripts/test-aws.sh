@@ -90,7 +90,8 @@ clean_up() {
 }
 
 # Runs the test and the cleanup in a background process (keeper.sh), and follows the log.
-# If test-aws.sh is interrupted or killed, the lock on $RUN/awaited is released. keeper.sh then starts the cleanup.
+# This script holds a lock on $RUN/awaited while it waits. If it is interrupted or killed, keeper.sh sees that the lock
+# is free, stops the test, and starts the cleanup.
 await_keeper() {
   local from
   from=$(($(wc --bytes <"$RUN/log") + 1))
