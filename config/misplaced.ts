@@ -11,7 +11,7 @@ interface Entry {
     readonly isInFirstDocument: boolean;
 }
 
-/** Valid AWS provider settings that look like pulumi-kubeadm keys with the wrong prefix, and must not be reported. */
+/** These AWS provider settings have the same names as pulumi-kubeadm keys, but their `aws:` prefix is no mistake. */
 const providerKeys = ["aws:httpProxy", "aws:noProxy"];
 
 /** Reports keys of a stack file that Pulumi would silently ignore, each with its line and the fix. */

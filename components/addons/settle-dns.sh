@@ -22,7 +22,7 @@ reconcile_node_dns() {
   deployment=$(kubectl --namespace kube-system get deployment coredns --ignore-not-found --output 'jsonpath={.spec.replicas} {.spec.template}')
   [[ -z $NODE_DNS ]] || budget=$(budget_blocking_daemon_sets)
   if [[ -z $NODE_DNS || -z $deployment || $deployment == "0 "* || -n $budget ]]; then
-    [[ -z $budget ]] || echo "$NODE: skipping the node-dns DaemonSet (one CoreDNS pod per node), because the PodDisruptionBudget $budget would then block all evictions; set the budget's minAvailable to an integer"
+    [[ -z $budget ]] || echo "$NODE: skipping the node-dns DaemonSet (one CoreDNS pod per node), because its pods would make the PodDisruptionBudget $budget block all evictions; Kubernetes supports only an integer minAvailable for DaemonSet pods, so set that in the budget"
     kubectl --namespace kube-system delete daemonset node-dns --ignore-not-found >/dev/null
     return
   fi

@@ -20,8 +20,8 @@ export interface InitRecordArgs extends Pick<RemoteScriptArgs, "script" | "value
 /**
  * Declares the resource that initializes the cluster or etcd, exactly once.
  *
- * Once initialization is done, the resource has no `dependsOn`. If it kept depending on machines, replacing one of them
- * could cause a dependency cycle: this resource -> the new machine -> an existing machine -> this resource.
+ * Once initialization is done, the resource has no `dependsOn`. Machines that join later depend on this resource,
+ * directly or through other machines, so depending on one of them would create a cycle.
  */
 export function initRecord(
     name: string,

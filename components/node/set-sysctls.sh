@@ -81,7 +81,7 @@ roll_back() {
 
 settings_text() {
   local parameter name
-  echo "# Written by pulumi-kubeadm; the key is sysctls."
+  echo "# Written by pulumi-kubeadm from the stack setting sysctls."
   for parameter in "${PARAMETERS[@]}"; do
     name=${parameter%%=*}
     echo "# $name=${former[$name]}"

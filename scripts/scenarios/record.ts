@@ -15,8 +15,8 @@ export interface Result {
     /** The environment variables that made the run skip tests, such as `E2E_KILLS=0`. */
     readonly reducedBy?: string;
     /**
-     * Set when a developer declares, with --unaffected, that this pass still counts although the source has changed.
-     * `tree` is the hash of the new source.
+     * Set when a developer declares, with --unaffected, that this successful run still counts although the source has
+     * changed. `tree` is the hash of the new source.
      */
     readonly unaffected?: { readonly tree: string; readonly reasons: readonly string[] };
 }

@@ -58,7 +58,7 @@ async function refuseOtherChanges({ stack }: Target, urns: readonly string[]): P
         throw new Error(
             `the repair did not run pulumi up, because the update would also change ${pending.slice(0, 3).join(", ")}${pending.length > 3 ? " and more" : ""}.\n` +
                 "To see those changes, run npm run review. Revert or apply them, then repair again.\n" +
-                `If applying them fails because of the unrepaired problems, run: npm start --${flags}`,
+                `If applying them fails because of the damage, apply them and rerun the repair steps in one update: npm start --${flags}`,
         );
     }
 }

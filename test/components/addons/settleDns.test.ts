@@ -83,7 +83,7 @@ describe("settle-dns.sh", () => {
                 assert.equal(run.status, 0, run.stderr);
                 assert.match(
                     run.stdout,
-                    /skipping the node-dns DaemonSet \(one CoreDNS pod per node\), because the PodDisruptionBudget dns would/,
+                    /skipping the node-dns DaemonSet \(one CoreDNS pod per node\), because its pods would make the PodDisruptionBudget dns block/,
                 );
                 assert.equal(node.calls(removed).length, 1);
                 assert.equal(node.calls(made).length, 0);
