@@ -49,8 +49,8 @@ compile() {
 patched_source() {
   local patch project source
   patch=$(compgen -G "$PWD/*.patch") || return 0
-  project=$(sed --quiet 's#^tool \(.*\)/cmd/.*#\1#p' go.mod)
-  go mod download "$project" &&
+  project=$(go list -e -find -f '{{.Module.Path}}' tool) &&
+    go mod download "$project" &&
     source=$(go list -m -f '{{.Dir}}' "$project") &&
     mkdir "$1" &&
     cp --recursive --no-preserve=mode "$source" "$1/patched" &&
