@@ -36,7 +36,8 @@ describe("a KubeadmCluster with snapshots in S3, under the real engine", () => {
         const stack = await stacks.make(name, "dev", () =>
             Promise.resolve({ key: new KubeadmCluster("prod", { ...args, ...more }).etcdSnapshotsKey }),
         );
-        assert.deepEqual((await stack.up()).outputs["key"], { value: key, secret: true });
+        await stack.up();
+        assert.deepEqual((await stack.workspace.stackOutputs(name))["key"], { value: key, secret: true });
         assert.doesNotMatch(stacks.stateOf(name), new RegExp(`${key}|secret/of`));
 
         more = { restoreFrom: `s3://backups/${object}` };

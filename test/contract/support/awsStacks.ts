@@ -38,6 +38,11 @@ export class AwsStacks {
             ([key, value]) => [key, { value }] as const,
         );
         await stack.setAllConfig(Object.fromEntries(values));
+        // After each update, the SDK decrypts the outputs and the history. Each derives a key from the passphrase, which
+        // together takes a quarter of the update's time. Tests that need outputs call `workspace.stackOutputs`.
+        stack.outputs = () => Promise.resolve({});
+        const info = stack.info.bind(stack);
+        stack.info = () => info(false);
         const up = stack.up.bind(stack);
         stack.up = (options) => up(options).catch((error: unknown) => onlyIfUnreached(error, () => up(options)));
         return stack;

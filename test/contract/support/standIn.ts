@@ -1,7 +1,9 @@
 import { appendFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
+// The SDK's main module takes three times as long to load, and the engine starts this program for every command.
+import { main } from "@pulumi/pulumi/provider/server";
 import { anyVpc, awsResults } from "../../support/awsOutputs";
 import { runOnSimulatedCluster } from "./simulatedCluster";
 
@@ -165,7 +167,7 @@ const version = readFileSync(join("node_modules/@pulumi", plugin, "package.json"
 // A killed engine orphans its plugins and closes their stderr; Node would report the write error in an endless loop.
 process.stderr.on("error", () => process.exit());
 setInterval(() => process.ppid === engine || process.exit(), 1000).unref();
-pulumi.provider.main(new StandIn(/"version": "(.*)"/.exec(version)?.[1] ?? ""), rest).catch((error: unknown) => {
+main(new StandIn(/"version": "(.*)"/.exec(version)?.[1] ?? ""), rest).catch((error: unknown) => {
     console.error(error);
     process.exitCode = 1;
 });
