@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Annotates each Node with the ID of its machine. Runs instead of `kubeadm init` when this stack takes over an existing
-# cluster. Without the annotation, admit.sh (which adds and removes Nodes) would later mistake the Node for a leftover
-# from a replaced machine.
+# Annotates each Node with the ID of its machine.
+# Runs instead of `kubeadm init` when this stack takes over an existing cluster. Without the annotation, admit.sh (which
+# adds and removes Nodes) would later mistake the Node for a leftover from a replaced machine.
 : "${NAMES[@]:?}" "${IDENTITIES[@]:?}"
 
 main() {
