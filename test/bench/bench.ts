@@ -2,6 +2,7 @@ import { writeFileSync } from "node:fs";
 import { cpus, totalmem } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { software } from "../../base/software";
 import { changeFlag, replaceFirst, upgrade } from "./changes";
 import { type Command, Copy, show } from "./commands";
 import { type Change, median, summary } from "./summary";
@@ -25,6 +26,7 @@ interface Flags {
 }
 
 const bench = __dirname;
+const plain = join(bench, "plain.sh");
 const project = join(bench, "..", "..");
 const [folder = "", stack = "", ...flags] = process.argv.slice(2);
 const copy = new Copy(folder, stack);
@@ -77,8 +79,8 @@ async function measure(rounds: number, upgradeFrom: string | undefined): Promise
         if (round > 1) {
             await copy.timed("destroy", destroy);
         }
-        plainTimes.push(await copy.timed(`round ${round}: plain script`, [join(bench, "plain.sh"), "create"]));
-        await copy.run([join(bench, "plain.sh"), "delete"]);
+        plainTimes.push(await copy.timed(`round ${round}: plain script`, [plain, "create", software.kubernetes]));
+        await copy.run([plain, "delete"]);
         pulumiTimes.push(await copy.timed(`round ${round}: pulumi up`, copy.up, untilReady(2)));
     }
     const secondUp = await copy.timed("second up, nothing to change", copy.up);

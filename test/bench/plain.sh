@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # The baseline of `npm run bench`: the same cluster on the same machines, created with only docker and kubeadm.
-# Usage: plain.sh create|delete
+# Usage: plain.sh create KUBERNETES_VERSION | delete
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/cache.sh
 source "$(dirname "${BASH_SOURCE[0]}")/../../scripts/cache.sh"
 
 here=$(dirname "${BASH_SOURCE[0]}")
-version=v$(sed --quiet 's/^ *kubernetes: "\(.*\)",/\1/p' "$here/../../base/software.ts")
+version=v${2:-}
 cluster=bench-plain
 prefix=172.30.77
 endpoint=$prefix.5:6443
@@ -16,11 +16,11 @@ nodes=("${control_planes[@]}" worker-1 worker-2)
 declare -A addresses=([load-balancer]=5 [control-plane-1]=11 [control-plane-2]=12 [control-plane-3]=13 [worker-1]=101 [worker-2]=102)
 
 main() {
-  case ${1:-} in
-  create) create ;;
+  case $* in
+  "create "?*) create ;;
   delete) delete ;;
   *)
-    echo "usage: plain.sh create|delete" >&2
+    echo "usage: plain.sh create KUBERNETES_VERSION | delete" >&2
     exit 2
     ;;
   esac
