@@ -1,37 +1,25 @@
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { packageRoot } from "../../base/packageRoot";
 import { bastionKeyOf } from "../support/awsOutputs";
 import { hostsOf } from "../support/hosts";
-import { writeIn } from "../support/writeIn";
-import { engineEnvironment } from "./support/engineEnvironment";
+import { NodeProject } from "./support/nodeProject";
 import { requireEngine } from "./support/requireEngine";
 
 describe("a preview through the plugin for other languages", () => {
-    const folder = mkdtempSync(join(tmpdir(), "plugin-"));
-    let env: NodeJS.ProcessEnv;
+    let project: NodeProject | undefined;
 
     before(function () {
         requireEngine(this);
-        env = { ...process.env, ...engineEnvironment(folder, ["command", "random", "tls"]) };
+        project = new NodeProject({ name: "nodejs", options: { typescript: false } }, ["command", "random", "tls"]);
         // An executable, because the offline language host cannot start plugins from source.
-        writeIn(
-            folder,
+        project.write(
             "bin/pulumi-resource-pulumi-kubeadm",
             `#!/bin/sh\nexec node '${packageRoot}/plugin/index.js' "$@"\n`,
         );
-        const runtime = { name: "nodejs", options: { typescript: false } };
-        writeIn(folder, "Pulumi.yaml", JSON.stringify({ name: "shop", runtime }));
-        writeIn(folder, "package.json", "{}");
-        symlinkSync(join(packageRoot, "node_modules"), join(folder, "node_modules"));
-        pulumi("stack", "init", "dev");
     });
 
     after(() => {
-        rmSync(folder, { recursive: true });
+        project?.remove();
     });
 
     it("has the cluster's outputs", () => {
@@ -56,19 +44,12 @@ describe("a preview through the plugin for other languages", () => {
             hostsKey: bastionKeyOf("none"),
             ...settings,
         };
-        writeIn(
-            folder,
-            "index.js",
+        assert.ok(project);
+        return project.preview(
             `const { ComponentResource } = require("@pulumi/pulumi");
             const args = { ...${JSON.stringify(args)}, controlPlaneEndpoint: undefined };
             const cluster = new ComponentResource("pulumi-kubeadm:index:KubeadmCluster", "prod", args, {}, true);
             exports.endpoint = cluster.controlPlaneEndpoint;`,
         );
-        return pulumi("preview");
-    }
-
-    function pulumi(...args: string[]) {
-        const { status, stdout, stderr } = spawnSync("pulumi", args, { cwd: folder, env, encoding: "utf8" });
-        return { status, output: stdout + stderr };
     }
 });
