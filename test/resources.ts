@@ -1,5 +1,7 @@
 import { createHash } from "node:crypto";
-import { rmSync } from "node:fs";
+import { cpSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
 import { mock } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
 import program from "../index";
@@ -37,9 +39,11 @@ async function main([wanted]: readonly string[]): Promise<void> {
         print(kind, (await resourcesOf(config)).resources, wanted);
     }
     const { facts } = await resourcesOf({});
-    const file = snapshotFile(snapshot());
-    print("restore", (await resourcesOf({ restoreFrom: file }, { facts })).resources, wanted, file);
-    rmSync(file);
+    // The snapshot's path is part of several checksums, so it must be the same in every run.
+    const folder = join(tmpdir(), "pulumi-kubeadm-resources");
+    cpSync(dirname(snapshotFile(snapshot())), folder, { recursive: true });
+    print("restore", (await resourcesOf({ restoreFrom: join(folder, "etcd.db") }, { facts })).resources, wanted);
+    rmSync(folder, { recursive: true });
 }
 
 async function resourcesOf(
@@ -58,10 +62,9 @@ async function resourcesOf(
     return { resources: await engine.resources(), facts };
 }
 
-function print(kind: string, resources: readonly RegisteredResource[], wanted?: string, file = ""): void {
+function print(kind: string, resources: readonly RegisteredResource[], wanted?: string): void {
     for (const { type, name, parent, inputs, options } of resources) {
-        // The snapshot's temporary folder differs between runs.
-        const text = JSON.stringify({ parent, inputs, options }, null, 2).replaceAll(file === "" ? "\0" : file, "FILE");
+        const text = JSON.stringify({ parent, inputs, options }, null, 2);
         if (wanted === undefined) {
             console.log([kind, type, name, createHash("sha256").update(text).digest("hex").slice(0, 16)].join("  "));
         } else if (name === wanted) {
