@@ -42,12 +42,13 @@ export async function inflict(cluster: Operated, damages: readonly Damage[]): Pr
 export async function assertAdviceWorks(cluster: Operated, damages: readonly Damage[]): Promise<void> {
     const findings = await inflict(cluster, damages);
     for (const { subject, repair } of findings) {
-        const [, kubectl] = /(?:npm run|pulumi-kubeadm) kubectl (?:-- )?([^;]+)/.exec(repair) ?? [];
-        const [, command, machine] = /([^:;]+), on (?:the machine|(\S+))$/.exec(repair) ?? [];
+        const [, kubectl] = /(?:npm run|pulumi-kubeadm) kubectl (?:-- )?([^;,]+)/.exec(repair) ?? [];
+        const [, onSubject] = /\brun (?!journalctl)([^;]+) on the machine$/.exec(repair) ?? [];
+        const [, machine = subject, command = onSubject] = /\brun this on (\S+): (.+)$/.exec(repair) ?? [];
         if (kubectl !== undefined) {
             await cluster.cli(["kubectl", ...kubectl.split(" ")]).succeeds();
         } else if (command !== undefined) {
-            await cluster.onMachine(machine ?? subject, command);
+            await cluster.onMachine(machine, command);
         }
     }
     if (findings.some(({ repair }) => /(npm run|pulumi-kubeadm) repair/.test(repair))) {

@@ -11,12 +11,12 @@ export async function write({ api }: LocalCluster, name: string): Promise<void> 
     await api.apply(`${configMaps}/${name}`, { apiVersion: "v1", kind: "ConfigMap", metadata: { name } });
 }
 
-/** The names of the test ConfigMaps that currently exist. */
+/** The names of the test ConfigMaps that currently exist, except those that `underTraffic` leaves behind. */
 export async function dataOf(api: ApiClient): Promise<string[]> {
     // A ConfigMapList.
     const { items } = JSON.parse(await api.get(configMaps)) as { items: readonly { metadata: { name: string } }[] };
     const names = items.map(({ metadata }) => metadata.name);
-    return names.filter((name) => name !== "kube-root-ca.crt").sort();
+    return names.filter((name) => !/^(kube-root-ca\.crt|ledger|traffic-\d+)$/.test(name)).sort();
 }
 
 /** Deletes the machines and their disks. */
