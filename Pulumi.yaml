@@ -17,7 +17,7 @@ config:
     description: "Where the machines come from: local (containers on this computer), hosts (existing machines) or aws (EC2 instances); for example local"
     default: local
   clusterName:
-    description: Name of the cluster in kubeconfigs, as a DNS label; for example prod-1
+    description: Name of the cluster in kubeconfigs; for example prod-1
     default: ""
   kubernetesVersion:
     description: Kubernetes version, including the patch number; for example 1.37.3
@@ -41,7 +41,7 @@ config:
     description: Workers to remove from the cluster, by name; for example [worker-2]
     default: []
   replace:
-    description: "Names of machines to replace: nodes, etcd members, load balancers, or the machine that runs kubectl (admin or bastion); for example [control-plane-1]"
+    description: "Names of machines to replace: nodes, etcd members, load balancers, admin or bastion; for example [control-plane-1]"
     default: []
   deletionProtection:
     description: Protects the cluster from being destroyed, and requires confirmDeletion for config changes that lose data; for example true
@@ -89,7 +89,7 @@ config:
     description: 'Extra flags for etcd; for example {quota-backend-bytes: "8589934592"}'
     default: {}
   controlPlaneFiles:
-    description: "Files that control plane flags refer to, as a map of file name to content; for example {audit-policy.yaml: TEXT}"
+    description: "Files to mount into the control plane pods, as a map of file name to content; for example {audit-policy.yaml: TEXT}"
     default: {}
   extraVolumes:
     description: "Extra host volumes (kubeadm's extraVolumes) for apiServer, controllerManager and scheduler; for example {apiServer: [{name: audit, hostPath: /srv/audit, mountPath: /srv/audit}]}"
@@ -104,7 +104,7 @@ config:
     description: "Extra flags for the kubelet on all nodes; for example {v: 2}"
     default: ""
   cloudProvider:
-    description: Set to external if the nodes are initialized by a cloud controller manager that you install, otherwise none; for example external
+    description: external if you install a cloud controller manager that initializes the nodes, otherwise none; for example external
     default: ""
   kubeProxy:
     description: "KubeProxyConfiguration fields for all nodes; for example {metricsBindAddress: 0.0.0.0:10249}"
@@ -122,7 +122,7 @@ config:
     description: Taints for all control planes; for example [node-role.kubernetes.io/control-plane:NoSchedule]
     default: ""
   workerTaints:
-    description: Taints for the pool worker; for example [example.com/pool=batch:NoSchedule]
+    description: Taints for the default worker pool, which is named worker; for example [example.com/pool=batch:NoSchedule]
     default: []
   nodes:
     description: "Settings of individual nodes, by machine name; for example {worker-1: {labels: {disk: ssd}}}"
@@ -140,7 +140,7 @@ config:
     description: "Helm values for the Cilium chart; for example {hubble: {relay: {enabled: true}}}"
     default: ""
   hubbleRenewal:
-    description: Whether a CronJob renews Hubble's certificates; for example true
+    description: Whether to install a CronJob that renews Hubble's certificates; for example true
     default: ""
   networkPolicies:
     description: "Whether NetworkPolicies are enforced: enforced or none; for example enforced"

@@ -8,7 +8,7 @@ import { createPlatform, platforms } from "./components/platforms/platforms";
 import { readConfig } from "./config";
 import { makeCluster } from "./components/kubeadmCluster/makeCluster";
 
-/** Node's default for `Error.stackTraceLimit`. */
+/** The default of `Error.stackTraceLimit` in Node.js. */
 const defaultStackTraceLimit = 10;
 
 // Exit if stderr is broken, as it is after the Pulumi engine is killed. Otherwise the SDK would log each failed write

@@ -11,8 +11,8 @@ export interface KubernetesMinor {
     /** The end-of-life date from https://kubernetes.io/releases/. */
     readonly endOfLife: string;
     /**
-     * Image tag of the AWS cloud controller manager, for this Kubernetes minor version or the previous one. Not every
-     * release has a published image. When updating, copy a tag from the KubeOne installer, as those are known to exist.
+     * Image tag of the AWS cloud controller manager, for this Kubernetes minor version or the previous one.
+     * Pick a tag that the KubeOne project uses, because some releases have no image.
      */
     readonly awsCloudController: string;
     /** Image tag of stacked etcd. */
@@ -21,7 +21,7 @@ export interface KubernetesMinor {
     readonly corednsImage: string;
     /** The pause image tag that kubeadm expects. containerd uses the same tag for its sandbox image. */
     readonly pauseImage: string;
-    /** The etcd release whose binaries (etcd, etcdctl, etcdutl) are run outside containers. */
+    /** The etcd version to download. It provides the external etcd server, and the tools etcdctl and etcdutl. */
     readonly etcdRelease: string;
     /** The oldest etcd version from which an upgrade to this minor is safe, according to etcd's upgrade guides. */
     readonly etcdMinimum: string;

@@ -10,5 +10,5 @@ export const ingressPorts = { http: 80, https: 443 } as const;
 export const ingressNodePorts = { http: 30070, https: 30071, health: 30072 } as const;
 /** Health check path on Traefik's health port. Returns 503 while the pod shuts down. */
 export const ingressHealthPath = "/ping";
-/** The default for HAProxy's global `maxconn`. At two sockets per connection, it fits an open-file limit of 20000. */
+/** The default for HAProxy's global `maxconn`. Chosen so that HAProxy needs fewer than 20000 file descriptors. */
 export const haproxyMaxConnections = 8000;

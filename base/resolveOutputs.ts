@@ -15,7 +15,7 @@ export function resolveOutputs(value: unknown): Promise<unknown> {
 export async function resolveKnown<T>(value: pulumi.Input<T>): Promise<pulumi.Unwrap<T>> {
     const resolved = await resolveOutputs(value);
     if (pulumi.containsUnknowns(resolved)) {
-        throw new Error("this operation needs a resource that failed or was skipped; run pulumi up on the whole stack");
+        throw new Error("a dependency of this resource failed or was skipped; run pulumi up on the whole stack");
     }
     return resolved as pulumi.Unwrap<T>;
 }

@@ -5,9 +5,8 @@
 export const documentType = "kubeadm:index:Document";
 
 /**
- * The YAML documents that all control planes share. Workers also use those with `appliesToWorkers: true`.
- * Each document is stored in its own Pulumi component: `name` is the component's name, and `key` is the name of its
- * input.
+ * The YAML documents that all control planes share. Each is registered as a Pulumi component, so that Pulumi policies
+ * can check it. `name` is the component's name, and `key` is the input property that holds the YAML.
  */
 export const sharedDocuments = [
     { key: "clusterConfiguration", name: "cluster-configuration", appliesToWorkers: false },

@@ -5,8 +5,8 @@ import { defaultKubernetes, findMinor, type KubernetesMinor, kubernetesMinors } 
 export type Architecture = "arm64" | "amd64";
 
 /**
- * Software versions that do not depend on the cluster's Kubernetes version. `offline/build-mirror.sh` builds the same
- * versions.
+ * The versions of the software to install. `offline/build-mirror.sh` builds the same versions.
+ * Versions that vary with Kubernetes, such as etcd's, are in kubernetes.ts.
  */
 export const software = {
     /** Default for new clusters when `kubernetesVersion` is not set. */

@@ -6,8 +6,8 @@ export function parseTaint(text: string): { key: string; value?: string; effect:
 }
 
 /**
- * Builds tolerations for the standard control plane taint and for `taints`. Each taint is listed by key, because a
- * wildcard toleration would keep a pod on a drained or dead node.
+ * Builds tolerations for the standard control plane taint and for `taints`. Do not use a wildcard toleration instead,
+ * because the pod would then also tolerate cordoned and unreachable nodes.
  */
 export function tolerationsOf(taints: readonly string[]): Record<string, string>[] {
     return [...new Set(["node-role.kubernetes.io/control-plane:NoSchedule", ...taints])]

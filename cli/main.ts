@@ -52,7 +52,7 @@ function addStackOptions(command: Command): void {
         .option("-C, --cwd <folder>", "run as if started in the given folder")
         .option(
             "-s, --stack <name>",
-            "stack name; defaults to PULUMI_STACK if set, otherwise dev (your own Pulumi program uses its selected stack)",
+            "stack name; defaults to PULUMI_STACK if set, otherwise to dev (in your own Pulumi program: to Pulumi's current stack)",
         );
 }
 
@@ -84,7 +84,10 @@ function examplesAndExitCodes({ name, examples, exitCodes }: Definition): string
     ].join("\n");
 }
 
-/** An exit handler for Commander. It only sets the exit code, since Commander has already printed the help or error. */
+/**
+ * Makes Commander throw instead of exiting. The error carries only an exit code, because Commander has already printed
+ * the help or error message.
+ */
 function exitWith(errorCode: number): (error: CommanderError) => never {
     return ({ exitCode }) => {
         throw new ReportedError(exitCode === 0 ? 0 : errorCode);

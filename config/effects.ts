@@ -5,8 +5,11 @@
 export interface Impact {
     readonly text: string;
     /**
-     * How the change disrupts the Kubernetes API, from mildest to worst. `clusterOutage` means that the API goes down
-     * and all pods restart.
+     * How the change disrupts the Kubernetes API:
+     * - `reconnect`: clients may have to reconnect.
+     * - `pause`: the API may stall for a few seconds.
+     * - `outage`: the API is down.
+     * - `clusterOutage`: the API is down, and all pods restart.
      */
     readonly api?: "reconnect" | "pause" | "outage" | "clusterOutage";
     readonly drains?: boolean;
@@ -44,7 +47,7 @@ export interface SettingEffect {
     readonly instances?: string;
 }
 
-/** The effect of a changed setting on an autoscaling pool: an instance refresh. */
+/** The text that the preview shows when a changed setting starts an instance refresh of an autoscaling pool. */
 export const instanceRefreshText = "AWS replaces the instances in batches of maxUnavailable";
 
 const kubelet = "the kubelet restarts, pods keep running";

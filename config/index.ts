@@ -121,17 +121,18 @@ function stackFile(): string {
 
 /** The config keys that must be secrets but are stored in plain text. */
 function plainTextSecrets(prefix: string, texts: Readonly<Record<string, string>>): string[] {
-    // Pulumi lists the encrypted config keys in this environment variable. Skip the check if the variable is missing,
-    // as it is in an inline Automation API program.
+    // Pulumi lists the encrypted config keys in this environment variable. An inline Automation API program lacks the
+    // variable, so unencrypted secrets cannot be detected there.
     const encrypted = process.env.PULUMI_CONFIG_SECRET_KEYS;
     return encrypted === undefined ? [] : secretKeys(texts).filter((key) => !encrypted.includes(`"${prefix}${key}"`));
 }
 
 /**
  * Parses and validates raw config values. A key set to an empty string or map gets its default.
- * - `plainTextKeys`: the secrets that the user forgot to encrypt.
- * - `typed`: the raw text of Pulumi.STACK.yaml and the project name, used to detect mistakes such as wrong indentation.
- * - `subject`: where the values came from, for error messages.
+ *
+ * @param plainTextKeys The secrets that the user forgot to encrypt.
+ * @param typed The stack file as the user wrote it, to detect mistakes such as wrong indentation.
+ * @param subject Where the values came from, for error messages.
  */
 export function parseConfig(
     platforms: Platforms,

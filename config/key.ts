@@ -23,8 +23,9 @@ interface KeyBase {
      */
     readonly fixed?: string;
     /**
-     * What happens to running nodes when the key changes, such as a kubelet restart. Omitted if nothing happens.
-     * Use `{}` if `components/changes/changeEffects.ts` computes the effect.
+     * What happens to running nodes when the key changes, such as a kubelet restart. Use `{}` if changeEffects.ts
+     * computes the effect.
+     * The key's value is saved in the Pulumi state, so that the next update can detect a change.
      */
     readonly setting?: SettingEffect;
 }

@@ -57,7 +57,7 @@ export const clusterKeys = {
         default: "local",
         fixed: "determines which machines run the cluster",
     },
-    /** Name of the cluster in kubeconfigs, as a DNS label. */
+    /** Name of the cluster in kubeconfigs. Must be a valid DNS label. */
     clusterName: {
         type: "text",
         read: word,
@@ -110,9 +110,9 @@ export const clusterKeys = {
      */
     withoutNodes: { type: "list of nodes", read: textList, default: [], example: "[worker-2]" },
     /**
-     * Names of machines to replace: nodes, etcd members, load balancers, or the machine that runs kubectl (`admin` or
-     * `bastion`). A machine is replaced once, when you add its name. The list is ignored until the cluster's first
-     * `pulumi up` has completed.
+     * Names of machines to replace: nodes, etcd members, load balancers, `admin` or `bastion`. Adding a name replaces
+     * that machine once. To replace it again, remove the name, run `pulumi up`, and add the name back. The list is
+     * ignored until the cluster's first `pulumi up` has completed.
      */
     replace: { type: "list of nodes", read: textList, default: [], example: "[control-plane-1]" },
     /**
@@ -121,8 +121,9 @@ export const clusterKeys = {
      */
     deletionProtection: { type: "boolean", read: trueOrFalse, default: false, example: "true" },
     /**
-     * Confirms changes that would otherwise be refused because they lose data. List the name of what you agree to lose,
-     * such as a pool, a node or a private key. Each entry allows one deletion. See [protection](tasks/protection.md).
+     * Confirms changes that would otherwise be refused because they lose data. List the names of the things to delete,
+     * such as the pool `worker`, the node `worker-2` or the private key `etcd-key`. Each entry confirms only one
+     * update, and may stay in the list afterwards. See [protection](tasks/protection.md).
      */
     confirmDeletion: { type: "list of text", read: textList, default: [], example: "[worker-2]" },
     /** How many nodes of the pool `worker` may be unavailable at a time; percentages are rounded up. */
@@ -131,7 +132,7 @@ export const clusterKeys = {
     controlPlaneEndpoint: {
         type: "text",
         read: (value) => withPort(host(value)),
-        absent: "the load balancer, port 6443",
+        absent: "the load balancer's address with port 6443",
         example: "api.example.com:6443",
         fixed: "sets a value that is written into every node and kubeconfig",
     },
@@ -163,7 +164,7 @@ export const clusterKeys = {
     dnsUpstreams: {
         type: "list of text",
         read: dnsServers,
-        absent: "the DNS servers of each node",
+        absent: "the DNS servers that the nodes use",
         example: "[10.0.0.2, 10.0.0.3]",
         setting: restarts.coredns,
     },
@@ -230,13 +231,13 @@ export const clusterKeys = {
         setting: restarts.etcd,
     },
     /**
-     * Files that control plane flags refer to, as a map of file name to content. You can set the contents as Pulumi
-     * secrets. See [files](#flags-of-the-control-plane).
+     * Files to mount into the control plane pods, as a map of file name to content. You can set the contents as Pulumi
+     * secrets. See [files for flags](#files-for-flags).
      */
     controlPlaneFiles: { type: "map of texts", read: textMap, default: {}, example: "{audit-policy.yaml: TEXT}" },
     /**
      * Extra host volumes (kubeadm's extraVolumes) for `apiServer`, `controllerManager` and `scheduler`. See
-     * [files](#flags-of-the-control-plane).
+     * [mounting host files](#files-for-flags).
      */
     extraVolumes: {
         type: "map of lists",
@@ -252,8 +253,9 @@ export const clusterKeys = {
     /** Extra flags for the kubelet on all nodes. See [kubelet flags](#kubelet-flags). */
     kubeletExtraArgs: { type: "map of flags", read: extraArgs, absent: "`{}`", example: "{v: 2}" },
     /**
-     * Set to `external` if the nodes are initialized by a cloud controller manager that you install, otherwise `none`.
-     * A change requires replacing the running nodes. See [cloud provider](#external-cloud-provider).
+     * `external` if you install a cloud controller manager that initializes the nodes, otherwise `none`. To change the
+     * value later, also list the running nodes in the config key `replace`. See
+     * [cloud provider](#external-cloud-provider).
      */
     cloudProvider: { type: "text", read: oneOf(["external", "none"]), absent: "`none`", example: "external" },
     /** KubeProxyConfiguration fields for all nodes. */
@@ -290,7 +292,7 @@ export const clusterKeys = {
         computed: "`[node-role.kubernetes.io/control-plane:NoSchedule]`",
         example: "[node-role.kubernetes.io/control-plane:NoSchedule]",
     },
-    /** Taints for the pool `worker`. */
+    /** Taints for the default worker pool, which is named `worker`. */
     workerTaints: {
         type: "list of taints",
         read: taintList,
@@ -326,7 +328,7 @@ export const clusterKeys = {
     },
     /** Helm values for the Cilium chart. */
     ciliumValues: { type: "map", read: anyMap, absent: "`{}`", example: "{hubble: {relay: {enabled: true}}}" },
-    /** Whether a CronJob renews [Hubble's certificates](cilium.md#hubbles-certificates). */
+    /** Whether to install a CronJob that renews [Hubble's certificates](cilium.md#hubbles-certificates). */
     hubbleRenewal: { type: "boolean", read: trueOrFalse, absent: "`true` for a new cluster", example: "true" },
     /** Whether NetworkPolicies are enforced: `enforced` or `none`. See [network policies](#network-policies). */
     networkPolicies: {
@@ -491,7 +493,7 @@ export const clusterKeys = {
     noProxy: {
         type: "list of text",
         read: noProxy,
-        absent: "private addresses and the hosts of `mirror` and `registryMirrors`",
+        absent: "the private IPv4 ranges and the servers named in `mirror` and `registryMirrors`",
         example: "[example.com, 10.0.0.0/8]",
     },
     /** Extra lines for haproxy.cfg, by section. See [the load balancer](#the-load-balancer). */
@@ -535,8 +537,8 @@ export const clusterKeys = {
         example: ".state/dev/backups/etcd-20261121T130049Z-manual.db",
     },
     /**
-     * Base URL (`https://`, `http://` or `file://`) of a mirror to use instead of the upstream download sites. On
-     * platform `local`, the setup command `npm start` also downloads from this mirror.
+     * Base URL (`https://`, `http://` or `file://`) of a mirror to use instead of the upstream download sites.
+     * `npm start` also downloads its own tools from the mirror; from a `file://` mirror, only on platform `local`.
      */
     mirror: {
         type: "URL",
@@ -549,11 +551,10 @@ export const clusterKeys = {
 /** All config keys, in the order in which docs/configuration.md lists them. */
 export const keys = { ...clusterKeys, ...localKeys, ...hostsKeys, ...awsKeys } as const;
 
-/**
- * The config keys that the `KubeadmCluster` component accepts as arguments. `platform` and the node counts are
- * excluded, because the component is given a list of existing machines.
- */
+/** The config keys that the `KubeadmCluster` component accepts as arguments. */
 export const argumentKeys = Object.keys({ ...clusterKeys, ...hostsKeys }).filter(
+    // The component has no use for these keys: it gets existing machines, whose names give their roles.
+    // `adminOutputs` affects only stack outputs.
     (key) =>
         !["platform", "controlPlaneNodes", "workerNodes", "withoutNodes", "etcd", "etcdNodes", "adminOutputs"].includes(
             key,

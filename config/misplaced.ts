@@ -34,8 +34,8 @@ function entriesOf(file: string): Entry[] {
                 const parents = path.filter(isPair).map((parent) => String(parent.key));
                 const { line } = lineCounter.linePos((isScalar(key) ? key.range?.[0] : undefined) ?? 0);
                 entries.push({ key: String(key), line, parents, isInFirstDocument: index === 0 });
-                // Config keys are allowed inside YAML anchors, merge keys (`<<`) and `environment:` (Pulumi ESC), so
-                // skip those blocks.
+                // Do not report keys as misplaced inside YAML anchors, merge keys (`<<`) or `environment:` (Pulumi
+                // ESC).
                 const isAnchored = isMap(value) && value.anchor !== undefined && String(key) !== "config";
                 return isAnchored || ["<<", "environment"].includes(String(key)) ? visit.SKIP : undefined;
             },

@@ -66,7 +66,7 @@ function problemsOf(path: readonly string[], node: unknown, value: unknown): str
     const isNumber = typeof value === "number" || takesNumber(key, flag);
     return read === source || (isNumber && Number(source.replaceAll("_", "")) === Number(read))
         ? []
-        : [`${path.join(": ")}: YAML reads ${source} as ${read}; write "${source}" in quotes, or ${read}`];
+        : [`${path.join(": ")}: YAML reads ${source} as ${read}; write "${source}" in quotes, or write ${read}`];
 }
 
 function fieldOf(value: unknown, name: string): unknown {

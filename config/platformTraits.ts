@@ -17,6 +17,6 @@ export interface PlatformTraits {
     readonly autoscales: boolean;
     /** Whether the machines have IAM roles and an AWS region. @default false */
     readonly hasRolesOfAws?: boolean;
-    /** Length of the suffix that is appended to a machine's name to form its node name. */
+    /** How many characters the platform appends to node names. AWS appends part of the instance ID, as in "-i3f9ab". */
     readonly nodeNameSuffix: number;
 }

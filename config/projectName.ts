@@ -6,8 +6,8 @@ export const projectName = "pulumi-kubeadm";
  * would ignore those keys, and every stack would silently get the defaults.
  */
 export function projectNameProblems(name: string): string[] {
-    const repair = `write "name: ${projectName}" in Pulumi.yaml; a cluster takes its name from the stack, not the project`;
+    const repair = `write "name: ${projectName}" in Pulumi.yaml (to name the cluster, set clusterName)`;
     return name === projectName
         ? []
-        : [`the project is named ${name}, so keys that begin with ${projectName}: are ignored; ${repair}`];
+        : [`the project is named ${name}, so Pulumi ignores all "${projectName}:" config keys; ${repair}`];
 }

@@ -1,7 +1,7 @@
 import { defaultChart, knownCharts } from "../base/cilium";
 import { isGiven } from "./readKeys";
 
-/** The running cluster's settings, read from the stack output `facts`. They are the defaults for unset config keys. */
+/** The settings that a running cluster keeps if their config keys are unset. Read from the stack output `facts`. */
 export interface Running {
     readonly kubernetesVersion?: string | undefined;
     readonly ciliumVersion?: string | undefined;
@@ -18,8 +18,8 @@ export function withRunningDefaults(
 ): Readonly<Record<string, string>> {
     const hasCilium = ciliumVersion !== undefined && /cilium/i.test(texts["cni"] ?? "");
     const chart = knownCharts.find(({ version }) => hasCilium && version === ciliumVersion);
-    // Leave `hubbleRenewal` and `ciliumChart` unset if the cluster uses their defaults. They were unset in the first
-    // `pulumi up`, so filling them in would make the second one show a config change that the user did not make.
+    // Leave a Cilium key unset if the cluster has the default value. Otherwise the key would go from unset to set on
+    // the second `pulumi up`, and look like a config change.
     const running = {
         ...(kubernetesVersion ? { kubernetesVersion } : {}),
         ...(hasCilium && !hubbleRenewal ? { hubbleRenewal: "false" } : {}),

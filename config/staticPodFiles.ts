@@ -84,8 +84,8 @@ export function filePatches(
 }
 
 /**
- * The file name of the kubeadm patch that mounts `controlPlaneFiles` into a component. Previews show this name as the
- * reason for a restart.
+ * The file name of the kubeadm patch that mounts `controlPlaneFiles` into a static pod.
+ * Users see this name in a preview when a change to the patch will restart the pod.
  */
 export function filePatch(pod: StaticPod): string {
     return `${componentOf[pod]}-controlPlaneFiles.json`;

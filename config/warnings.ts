@@ -37,7 +37,7 @@ function evictionWarnings(key: string, fields: FieldReader): string[] {
     return fields.has("evictionHard") && lost.length > 0 && fields.value("mergeDefaultEvictionSettings") === undefined
         ? [
               `${key}: evictionHard turns off the default thresholds for ${lost.join(", ")}; ` +
-                  "set mergeDefaultEvictionSettings to true to keep them, or to false to disable them",
+                  "set mergeDefaultEvictionSettings to true to keep them, or to false to silence this warning",
           ]
         : [];
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Adds a Kubernetes version to offline/modules.
+# Creates the Go modules in offline/modules that are needed to build another Kubernetes version from source.
 # Usage: add-kubernetes.sh VERSION
 # For a new minor version, also updates base/kubernetes.ts and the lists of valid flags in config/tables.
 # Run the script again to resume after a failure.

@@ -13,7 +13,7 @@ main() {
   cp --recursive "$(closest_module)" "$work/module"
   cd "$work/module"
   "require_$name"
-  # Ignore errors (-e), because the tests of dependencies may import modules that the Go proxy does not serve.
+  # `tidy -e` continues after errors. The tests of dependencies may import modules that cannot be downloaded.
   go mod tidy -e
   mv "$work/module" "$modules/$name-$version"
   echo "$name-$version" >>"$here/unaligned.txt"

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Functions that build and package each addon, sourced by build-addon.sh. Names must match base/addonSoftware.ts.
+# Functions that build and package each addon, sourced by build-addon.sh.
+# The image names and file paths must match those in base/addonSoftware.ts.
 # shellcheck disable=SC2154,SC2034 # Variables are shared with build-addon.sh.
 
 # shellcheck source=offline/images.sh
@@ -35,7 +36,7 @@ paths_of() {
   esac
 }
 
-# get_parts NAME: starts the steps that compile or download the addon's programs.
+# get_parts NAME: starts background jobs that compile or download the addon's binaries.
 get_parts() {
   case $1 in
   traefik)
@@ -53,7 +54,7 @@ get_parts() {
   esac
 }
 
-# The image includes the dynamic loader: conda-forge's Traefik binary needs it, although it uses no shared libraries.
+# Builds the Traefik image. It includes the dynamic loader, because conda-forge's Traefik cannot start without one.
 make_traefik() {
   local loader=/lib64/ld-linux-x86-64.so.2
   install "$loader" loader

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Makes the Go modules in modules/ use the same version of each shared dependency, so that it is compiled only once.
 # The newest required version wins. With --check, only lists the outdated dependencies.
-# Modules that match $optional receive upgrades, but never cause upgrades in other modules. Changing an optional module
-# therefore never makes `npm start` recompile the others. Modules listed in unaligned.txt are ignored.
+# Modules listed in unaligned.txt are ignored.
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/modules"
 export LC_ALL=C GOTOOLCHAIN=${GOTOOLCHAIN:-local} GOWORK=off GOFLAGS=-mod=mod
+# Modules that only some users build. They are ignored when picking the newest version of a dependency, so that changing
+# one does not make everyone recompile the other modules.
 optional='^(pulumi-kubernetes$|local-path-|metallb-|gateway-conformance-)'
 
 main() {
@@ -22,16 +23,17 @@ main() {
   done
 }
 
-# raise MODULE FLAGS: upgrades requirements with these `go mod edit` flags. `tidy -e` ignores errors, because the tests
-# of dependencies import modules that the Go proxy does not serve.
+# raise MODULE FLAGS: upgrades a module's dependencies. FLAGS are `go mod edit` flags, such as -require=PATH@VERSION.
 raise() (
   cd "$1"
   # shellcheck disable=SC2086 # a flag for each word
   go mod edit $2
+  # -e ignores errors, because some test-only dependencies cannot be downloaded.
   go mod tidy -e
 )
 
-# Prints "MODULE PATH@VERSION" for each outdated requirement. VERSION is the newer one that another module requires.
+# Prints "FOLDER DEPENDENCY@VERSION" for each outdated dependency in modules/FOLDER/go.mod.
+# VERSION is the newest version that any module requires, not counting the modules that match $optional above.
 older_requirements() {
   lines_of require |
     awk 'FILENAME != "-" { ignored[$1]; next } !($1 in ignored)' ../unaligned.txt - |
@@ -45,10 +47,11 @@ older_requirements() {
       <(kept_versions) - | sort
 }
 
-# Prints the upgrades to skip as "MODULE PREFIX" lines, where PREFIX matches the start of a dependency's PATH@VERSION.
-# A module never upgrades the program that it builds (`tool` in go.mod), and never upgrades to a version in `exclude`.
+# Prints the dependencies that must not be upgraded, as lines of "MODULE_FOLDER DEPENDENCY_PREFIX".
 kept_versions() {
+  # Never upgrade the program being built (`tool` in go.mod). Print its prefix, such as k8s.io/ or github.com/cilium/.
   lines_of tool | sed --regexp-extended 's#^([^ ]+ (github\.com/)?[^/]+/).*#\1#'
+  # Skip the versions that go.mod excludes.
   lines_of exclude | sed --regexp-extended 's#^([^ ]+ [^ ]+) ([^ ]+).*#\1@\2#'
 }
 

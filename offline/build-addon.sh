@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
+# Builds optional addons from Go modules and distribution or conda-forge packages, instead of downloading releases.
 # Usage: build-addon.sh traefik|local-path|metallb|gateway-api|helm...
-# Adds the files and images of optional addons to the mirror, and prints the mirror's folder. Never overwrites files
-# that were downloaded from the official sites.
+# Adds the results to the mirror (the local download cache), and prints its folder. Never overwrites official downloads.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=offline/go.sh
 source "$(dirname "${BASH_SOURCE[0]}")/go.sh"
@@ -59,12 +59,13 @@ build() {
     step "packaging $name" "$products/addon-$name-$key" package "$name" "$paths"
     wait_for_steps
     publish_mirror "addon-$name" "$arch" "built $key" "$products/addon-$name-$key"
-    [[ $name != traefik ]] || say "warning: the offline image $traefik_image contains Traefik $traefik, which lacks" \
-      "security fixes. Use it only for tests. To replace it in the mirror, run npm start -- --online."
+    [[ $name != traefik ]] || say "warning: the local build of $traefik_image contains Traefik $traefik, which lacks" \
+      "security fixes. Use this image only for tests. To download the official image, run npm start -- --online."
   done
 }
 
-# package NAME PATHS: packages the addon in the current folder, and keeps only the files in PATHS.
+# package NAME PATHS: creates the addon's files for the mirror, such as image archives and manifests. Writes them to the
+# current folder, and keeps only those listed in PATHS.
 package() {
   local path
   mkdir all

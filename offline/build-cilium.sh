@@ -19,7 +19,7 @@ main() {
   go_step "Cilium $version" "cilium-$version" -tags "$tags,ipam_provider_operator" \
     -ldflags "-s -w -X '$module/pkg/version.ciliumVersion=$version offline 1970-01-01T00:00:00Z'" tool
   root=$products/cilium-root-$(sha256sum <<<"$packages" | head --bytes 12)
-  step "clang and the agent's tools" "$root" extract_packages "$packages"
+  step "base file system of the Cilium image" "$root" extract_packages "$packages"
   wait_for_steps
   result=$products/cilium-release-$(cat "$0" "$here/images.sh" - <<<"${product_of[cilium-$version]}" | sha256sum | head --bytes 12)
   step "packaging Cilium" "$result" package "${product_of[cilium-$version]}" "$root"
@@ -27,7 +27,8 @@ main() {
   echo "$result"
 }
 
-# package BINARIES ROOT: writes the chart and both images. ROOT is the base file system of the agent image.
+# package BINARIES ROOT: writes Cilium's Helm chart, operator image and agent image.
+# BINARIES is the folder of compiled Cilium programs. ROOT is the base file system of the agent image.
 package() {
   local source
   source=$(source_of "$module@v$version")

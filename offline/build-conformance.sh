@@ -85,8 +85,10 @@ make_root() {
   echo 'hosts: files dns' >etc/nsswitch.conf
 }
 
-# add_image FIELDS: adds the image $name, with the JSON fields FIELDS in its config. Each image gets a different
-# data.json, because some tests need distinct image IDs, and others identify an image by the .jpg name in that file.
+# add_image FIELDS: adds the image $name, with the JSON fields FIELDS in its config.
+# Writes the image's name and tag to /data.json in the image, for two reasons:
+# - Some conformance tests need the images to have distinct IDs.
+# - The kubectl tests fetch /data.json from a pod of the image `nautilus`, and expect it to contain "nautilus.jpg".
 add_image() {
   local short=${name##*/}
   mkdir -p own

@@ -15,7 +15,7 @@ main() {
   if [[ ! -d $suite ]]; then
     begin_steps
     go_step "Gateway API's conformance suite" "$module" -ldflags "-s -w" . tool
-    step_jobs=1 step "image of the echo server" "$suite" make_suite
+    step_jobs=1 step "packaging the suite and its echo server image" "$suite" make_suite
     wait_for_steps
   fi
   printf '%s\n' "$suite"

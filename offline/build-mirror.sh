@@ -41,7 +41,6 @@ key_of() {
   } | sha256sum | head --bytes 12
 }
 
-# Publishes the files shared by all versions first, so that a version is marked complete only once all its files exist.
 build() {
   local with_shared=false base made
   begin_steps
@@ -51,7 +50,7 @@ build() {
   fi
   need_packages gcc libc6-dev libseccomp-dev mmdebstrap pkg-config
   base=$products/base-$arch-$(sha256sum <<<"$base_packages $(declare -f make_base extract_packages)" | head --bytes 12)
-  step "base of the images" "$base" make_base
+  step "base layer of the kube-proxy and flannel images" "$base" make_base
   compile_kubernetes
   if $with_shared; then compile_shared; fi
   wait_for_steps
@@ -60,13 +59,15 @@ build() {
   step "archives" "${made[1]}" make_archives
   if $with_shared; then step "what versions share" "$products/shared-$arch-$shared_key" make_shared; fi
   wait_for_steps
+  # Publish the Kubernetes version last, because a rerun treats it as proof that the whole build has finished.
   if $with_shared; then publish_mirror shared "$arch" "built $shared_key" "$products/shared-$arch-$shared_key"; fi
   publish_mirror "$kubernetes" "$arch" "built $key" "${made[@]}"
 }
 
 compile_kubernetes() {
   go_step "kubernetes $kubernetes" "kubernetes-$kubernetes" -ldflags "$strip$(version_flags "$kubernetes")" tool
-  # Wait for the Kubernetes build (step_jobs=1), so that later steps reuse its compiled packages.
+  # Wait for the Kubernetes build to finish, so that later builds reuse its compiled Go packages.
+  # step_jobs=1 allows only one background job, so this go_step waits for all earlier ones.
   step_jobs=1 go_step "${etcd/-/ }" "$etcd" -ldflags "$strip" tool
   go_step "${coredns/-/ }" "$coredns" -ldflags "$strip" .
 }

@@ -26,9 +26,9 @@ build() {
   begin_steps
   go_step "Pulumi ${version#v}" pulumi \
     -ldflags "$strip -X github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=$version" tool
-  # step_jobs=1 delays this build until the CLI is built, so that the remaining builds reuse its compiled packages.
-  step_jobs=1 go_step "language host for Node" language-nodejs -ldflags "$strip" tool
-  go_step "tls and random plugins" providers -ldflags "$strip" \
+  # step_jobs=1 delays this build until the Pulumi CLI is built, so that Go can reuse the compiled packages.
+  step_jobs=1 go_step "Pulumi's Node.js language host" language-nodejs -ldflags "$strip" tool
+  go_step "Pulumi's tls and random plugins" providers -ldflags "$strip" \
     ./pulumi-resource-tls ./pulumi-resource-random
   go_step "command plugin" command -ldflags "$strip" ./pulumi-resource-command
   wait_for_steps

@@ -2,11 +2,12 @@
 # Functions that extract a program from a pinned conda-forge package. The build scripts source this file.
 # shellcheck disable=SC2154 # Variables of go.sh and of the build.
 
-# conda_step PROGRAM PACKAGE=VERSION=BUILD SHA256: extracts PROGRAM from the package, and sets product_of[PROGRAM] to
-# the output folder.
+# conda_step PROGRAM PACKAGE=VERSION=BUILD SHA256: extracts PROGRAM from a conda-forge package into a cache folder.
+# Callers find that folder's path in ${product_of[PROGRAM]}.
 conda_step() {
   [[ $arch == amd64 ]] ||
-    fail "$1 is available offline only for amd64, not $arch; use --online, or remove the config key that needs it (ingress or charts)"
+    fail "an offline build cannot provide $1 for $arch, only for amd64; use --online, or remove the config key" \
+      "that needs $1 (\"ingress\" needs traefik, \"charts\" needs helm)"
   command -v micromamba >/dev/null || need_packages unzip zstd
   product_of[$1]=$products/$1-${3:0:12}
   step "$1 from conda-forge" "${product_of[$1]}" conda_program "$@"

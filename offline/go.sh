@@ -44,8 +44,8 @@ compile() {
   rm -rf "$out.source"
 }
 
-# patched_source FOLDER: if the current directory has a .patch file, copies the source of the tool being built to FOLDER
-# and applies the patch. Prints the -modfile flag that makes Go build that copy.
+# patched_source FOLDER: applies this Go module's .patch file, if any, to a copy of the upstream source in FOLDER.
+# Prints a -modfile flag for `go build`. The flag selects a go.mod whose `replace` directive points to the patched copy.
 patched_source() {
   local patch project source
   patch=$(compgen -G "$PWD/*.patch") || return 0

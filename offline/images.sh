@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Sourced by the builds: functions that write container images in `docker save` format, without Docker. The archives are
-# reproducible, because timestamps, file order and owners are fixed.
+# Functions for the offline/build-*.sh scripts that write container images in `docker save` format, without Docker.
+# The archives are reproducible, because timestamps, file order and owners are fixed.
 
 reproducible_tar() {
   tar --create --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner --format=gnu "$@"

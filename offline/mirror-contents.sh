@@ -18,12 +18,13 @@ make_base() {
   done
 }
 
-# Builds the images that `kubeadm config images list` names. etcd gets the tag that pulumi-kubeadm configures.
+# Builds the images in `kubeadm config images list`.
 make_images() {
   local name names part base_layer bin=/usr/local/bin
   local kubernetes_bin=${product_of[kubernetes-$kubernetes]} etcd_bin=${product_of[$etcd]}
   make_base_layer
 
+  # Replace kubeadm's default etcd tag with the tag that the clusters use.
   names=$("$kubernetes_bin/kubeadm" config images list --kubernetes-version "v$kubernetes" | sed "s/etcd:.*/etcd:$etcd_tag/")
   for name in $names; do
     part=${name##*/}
@@ -56,8 +57,8 @@ make_base_layer() {
   base_layer=$layer_id
 }
 
-# compile_pause VERSION: compiles the pause binary. It embeds only its own version, so Kubernetes releases that use the
-# same pause version get an identical binary.
+# compile_pause VERSION: compiles the pause binary. The Kubernetes version is left out of the binary, so that Kubernetes
+# releases with the same pause version get identical binaries.
 compile_pause() {
   local source
   source=$(cd "$modules/kubernetes-$kubernetes" &&

@@ -33,8 +33,8 @@ need_packages() {
   [[ -n ${ONLY_PLAN:-} ]] || "$here/../scripts/install-packages.sh" "$@" >&2
 }
 
-# step TITLE PRODUCT COMMAND...: runs COMMAND in the background in a new folder, and renames that folder to PRODUCT on
-# success. Skipped if PRODUCT already exists.
+# step TITLE PRODUCT COMMAND...: starts a background job that builds the folder PRODUCT, unless PRODUCT exists.
+# COMMAND runs in a temporary folder, which is renamed to PRODUCT on success.
 step() {
   local title=$1 product=$2 log work
   work=$(basename "${product%-*}")

@@ -7,16 +7,15 @@ const { provider } = require("@pulumi/pulumi");
 const { ComponentProvider } = require("@pulumi/pulumi/provider/experimental");
 require("../scripts/runInOnePiece")(module, "index.ts");
 
-/*
- * Invalid arguments would normally reject the promises behind the component's outputs, and the Pulumi SDK would print a
- * confusing serialization error. This subclass leaves those promises pending instead. The provider below awaits
- * `accepted()`, which throws the validation error.
- */
+/* Reports invalid arguments with their validation error, instead of a confusing serialization error from Pulumi. */
 class KubeadmCluster extends module.exports.KubeadmCluster {
+    // Resolves once the base class has initialized. Rejects if the constructor's arguments are invalid.
     accepted() {
         return super.getData();
     }
 
+    // The component's outputs wait for this promise. It must never reject, because Pulumi cannot serialize a rejected
+    // output. So on an error, it stays pending.
     getData() {
         return this.accepted().catch(() => new Promise(() => {}));
     }

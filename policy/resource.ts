@@ -11,10 +11,7 @@ export interface Rule {
     /** What the policy requires, and why. */
     readonly description: string;
     readonly enforcementLevel: "mandatory" | "advisory";
-    /**
-     * Whether the rule checks API server settings. Such a rule reads kubeadm's ClusterConfiguration. If the
-     * ClusterConfiguration is unknown during a preview, the rule reads the KubeadmCluster's `apiServer` output.
-     */
+    /** Whether the rule checks the API server's flags or version. */
     readonly checksApiServer?: boolean;
     /** Lists a resource's violations, each with its fix. Empty if the resource complies. */
     readonly problems: (resource: Resource, settings: Settings) => readonly string[];

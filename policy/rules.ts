@@ -85,8 +85,7 @@ export const rules: readonly Rule[] = [
     {
         name: "kubernetes-end-of-life",
         description: "The Kubernetes version still gets security fixes.",
-        // Only advisory: an unchanged cluster starts to violate this rule as time passes, and that must not block
-        // urgent updates.
+        // Only advisory: a Kubernetes version that reaches end of life must not block urgent updates to the cluster.
         enforcementLevel: "advisory",
         checksApiServer: true,
         problems: (resource, { now, days }) => {
@@ -164,7 +163,7 @@ function imagesIn(value: unknown): string[] {
     );
 }
 
-/** The maps and lists in a YAML text. Plain strings are omitted, because `imagesIn` would recurse on them forever. */
+/** Parses YAML documents. Drops plain strings, which would send `imagesIn` into endless recursion. */
 function documentsIn(text: string): unknown[] {
     return parseAllDocuments(text)
         .map((document) => document.toJS() as unknown)

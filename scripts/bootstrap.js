@@ -14,7 +14,7 @@ function readJson(file) {
     return JSON.parse(fs.readFileSync(path.join(root, file), "utf8"));
 }
 
-/* Whether this Node version is in a range: "^20.19" allows 20.19 and later 20.x; ">=22.13" also allows later majors. */
+/* Whether the running Node.js version satisfies a semver range, such as "^20.19" or ">=22.13". */
 function fits(range) {
     var least = range.replace(/^\D+/, "").split(".").map(Number);
     var isLaterMajor = range.charAt(0) === ">" && found[0] > least[0];

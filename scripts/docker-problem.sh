@@ -51,7 +51,7 @@ daemon_problem() {
 # Prints an error if this computer cannot reach container IPs directly, as with Docker Desktop.
 route_problem() {
   if [[ $(docker info --format '{{.OperatingSystem}}' 2>/dev/null) == *"Docker Desktop"* ]]; then
-    echo "this is Docker Desktop, $unreachable; add the line 'pulumi-kubeadm:localSshPort: 16022' to the stack file (docs/local.md)"
+    echo "this computer uses Docker Desktop, $unreachable; to connect through a local port, add the line 'pulumi-kubeadm:localSshPort: 16022' to the stack file (docs/local.md)"
   fi
 }
 

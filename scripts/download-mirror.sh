@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Fills the mirror from the official sites, or from another mirror named by BASE_URL. Prints the mirror's folder.
+# Downloads a cluster's binaries and images into a local cache folder, the mirror, and prints that folder.
+# Downloads come from the official sites, or from the server at $BASE_URL if that is set.
 # Usage: download-mirror.sh [--without-images] [KUBERNETES_VERSION]
 #        download-mirror.sh --addons    downloads the addons enabled in $PULUMI_STACK (default: dev)
 set -o errexit -o nounset -o pipefail
@@ -63,14 +64,15 @@ get_addons() {
   done
 }
 
-# is_current KIND PATH SHA256: whether the local mirror has an up-to-date copy of an addon's file or image.
-# A copy built by offline/build-addon.sh is treated as outdated, unless the mirror at BASE_URL has an identical copy.
+# is_current KIND PATH SHA256: whether an addon's file or image is in the local mirror and needs no new download.
 is_current() {
   local path=$2 found
   [[ $1 != image ]] || path=images/$2.tar
   found=$(checksum_in_mirror "$path")
   [[ -n $found ]] || return 1
+  # Keep a file whose checksum matches, and any downloaded image. Replace an image built offline, which may be outdated.
   if [[ $found == "$3" ]] || { [[ $1 == image ]] && ! is_offline_build "$path"; }; then return 0; fi
+  # Skip the download if the server at BASE_URL lists the same checksum as the local file.
   [[ -n ${BASE_URL:-} && $1 != addon-* && $found == "$(checksum_at_base "$path")" ]]
 }
 
@@ -95,8 +97,8 @@ architecture() {
   esac
 }
 
-# missing SOFTWARE: prints a download task for each file or image that the mirror lacks. Checks every file even if the
-# mirror is marked complete, because an older pulumi-kubeadm release may have needed fewer files.
+# missing LIST: prints a name, such as download-kubeadm, for each file or image in LIST that is not downloaded yet.
+# Checks every file even after a finished download, because an older pulumi-kubeadm release may have needed fewer files.
 missing() {
   local kind path
   while read -r kind path _; do

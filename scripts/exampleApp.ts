@@ -70,14 +70,11 @@ async function run(action: "up" | "destroy", stack: Stack, settings: string, sou
     await runPulumi(stack, [action, ...flags, "--config-file", await selectStack(stack, settings)]);
 }
 
-/**
- * Warns that the example app will use the admin kubeconfig, because `kubeconfigs.app` is not configured.
- * Throws instead if:
- * - the cluster's stack exports no admin kubeconfig; or
- * - the app was previously deployed with `kubeconfigs.app`.
- */
+/** Warns or throws because the cluster has no kubeconfig for the example app in its config key `kubeconfigs`. */
 function reportMissingEntry(cluster: Stack, { kubeconfig }: Outputs): void {
     const remedy = `set kubeconfigs: {app: {role: edit, namespaces: [default]}} in Pulumi.${cluster.name}.yaml, and run npm start`;
+    // Fail if there is no admin kubeconfig to fall back on. Also fail if the app had its own kubeconfig before, so that
+    // the app does not gain admin rights by accident.
     if (kubeconfig === undefined || existsSync(join(cluster.folder, accessSettings))) {
         throw new Error(`the cluster stack exports no kubeconfig for the example app; ${remedy}`);
     }
@@ -103,11 +100,10 @@ async function install(): Promise<void> {
     }
 }
 
-/**
- * Creates a Pulumi stack if it is missing, and returns the path of its config file. The file is tied to the cluster's
- * Pulumi passphrase, so it is kept in the cluster's state folder, where `npm stop` deletes it along with the cluster.
- */
+/** Selects or creates a Pulumi stack of the example app, and returns the path of the stack's config file. */
 async function selectStack(app: Stack, settings: string): Promise<string> {
+    // Keep the config file in the cluster's state folder, so that `npm stop` deletes it. A later cluster could not
+    // reuse the file, because its `encryptionsalt` works only with this cluster's passphrase.
     const [created, file] = [join(app.project, `Pulumi.${app.name}.yaml`), join(app.folder, settings)];
     rmSync(created, { force: true });
     await pulumiOutput(app, ["stack", "select", "--create"]);

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Builds the Docker image for the containers that act as a local cluster's machines, and the containerd image store that
-# those machines share. Skips what is up to date.
+# Builds the Docker image that the machines of a local cluster run.
+# Also unpacks the pods' images into a containerd data folder, the "image store", which all machines share.
+# Skips what is up to date.
 set -o errexit -o nounset -o pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -26,8 +27,8 @@ main() {
   fi
 }
 
-# Prints the tasks that this script would do, and exits. A stopped Docker cannot be asked whether the machine image
-# exists. In that case, an existing containerd image store counts as proof, because creating it needs the machine image.
+# Prints what is left to build, and exits: `machine` for the Docker image, `store` for the containerd data folder.
+# If Docker is stopped, assumes that the Docker image exists if the folder does, because the folder is built last.
 plan() {
   [[ -e $mirror/containerd ]] || planned machine store
   ! docker info >/dev/null 2>&1 || [[ $(key_of_image) == "$1" ]] || planned machine
@@ -38,7 +39,7 @@ key_of_image() {
   docker image inspect --format '{{index .Config.Labels "key"}}' "$image" 2>/dev/null
 }
 
-# Prints the name of the containerd image store. The name contains a hash, so it changes when the mirror's images do.
+# Prints the folder name for containerd's unpacked images. The name changes whenever the downloaded images change.
 store_name() {
   echo "containerd-$(list_images | sha256sum | cut -c1-16)"
 }
@@ -47,8 +48,8 @@ list_images() {
   awk '$2 ~ "^images/"' "$mirror/SHA256SUMS" | LC_ALL=C sort
 }
 
-# use_store NAME: points the symlink that new machines use at the containerd image store NAME. Creates that store first
-# if it is missing. Running machines keep their old store.
+# use_store NAME: makes new machines use the containerd data folder NAME, by updating a symlink.
+# Creates the folder if it is missing. Running machines keep their old folder.
 use_store() {
   [[ -d $mirror/$1 ]] || fill_store "$1"
   ln --symbolic --force --no-dereference "$1" "$mirror/containerd.new"
@@ -90,8 +91,8 @@ docker_build() {
   }
 }
 
-# Creates an image store by running containerd in a container that mounts the mirror. The new store starts as a clone of
-# the previous one (files hard-linked, databases copied), so only the missing images are imported.
+# fill_store NAME: creates the containerd data folder NAME, and imports all downloaded images into it.
+# Files are hard-linked from the current folder. Databases are copied, because containerd changes them in place.
 fill_store() {
   progress store by-time "unpacking container images for all machines to share"
   docker run --rm --entrypoint /bin/bash --cap-add SYS_ADMIN --security-opt seccomp=unconfined \
@@ -102,6 +103,7 @@ export CONTAINERD_SUPPRESS_DEPRECATION_WARNINGS=1
 cd /opt/mirror
 rm -rf containerd-*.part
 store=/opt/mirror/$1.part
+# Start from a clone of the current data folder, so that only the new images need importing.
 if [[ -e containerd/images ]]; then
   cp --archive --link "$(readlink -f containerd)" "$store"
   find "$store" -maxdepth 2 -name '*.db' -exec cp --archive {} {}.copy \; -exec mv {}.copy {} \;
@@ -112,7 +114,7 @@ printf '%s\n' github.com/containerd/containerd/releases/download/*/containerd-*.
   xargs tar --directory /usr/local --extract --file
 containerd --root "$store" --log-level error &
 for _ in {1..100}; do [[ -S /run/containerd/containerd.sock ]] && break; sleep 0.1; done
-# Not --all-platforms: an archive may list platforms that it does not contain, as Docker 29's archives do.
+# Do not pass --all-platforms to `ctr images import`, because archives from Docker 29 list platforms that they lack.
 LC_ALL=C comm -13 "$store/images" - <<<"$2" | while read -r _ archive; do
   ctr --namespace k8s.io images import "$archive" </dev/null >/dev/null
 done

@@ -6,11 +6,12 @@ source "$(dirname "${BASH_SOURCE[0]}")/cache.sh"
 MIRROR=$CACHE/mirror
 
 # mirror_is_complete VERSION ARCH ORIGIN: whether the mirror has all files for a Kubernetes version.
-# The files count only if they came from the official sites or from ORIGIN, such as another mirror's URL.
 # Pass `shared` as VERSION to check the files that all Kubernetes versions use.
+# ORIGIN is the wanted source of the files, such as a server's URL, or "built HASH" with a hash of the build's inputs.
 mirror_is_complete() {
   local origin
   origin=$(cat "$MIRROR/.complete/$1-$2" 2>/dev/null) || return 1
+  # Accept the existing files if they came from the wanted source ($3) or from the official download sites.
   [[ $origin == "$3" || $origin == official ]]
 }
 

@@ -5,8 +5,8 @@
  *
  * npm's arguments are read from its debug log, because the other sources are unreliable:
  * - npm overwrites its /proc/PID/cmdline.
- * - The npm_config_* variables also hold settings from .npmrc and the environment. They omit flags that equal a
- *   default, such as --save.
+ * - The npm_config_* variables also hold settings from .npmrc and the environment.
+ * - npm sets no such variable for a flag that is already on by default, such as --save.
  */
 const { existsSync, readdirSync, readFileSync, readlinkSync } = require("node:fs");
 
@@ -22,7 +22,10 @@ const npmValues = words(`cache cafile globalconfig https-proxy loglevel logs-dir
  * flag.
  */
 const alwaysExported = words("allow-scripts global-prefix init-module local-prefix node-gyp npm-version user-agent");
-/** Maps npm's long flag names back to the short flags that the user typed, since npm logs only the long names. */
+/**
+ * This file reads the user's flags from npm's debug log, where npm has expanded short flags: `-n` appears as
+ * `--no-yes`. This map restores the short flags, so that error messages show what the user typed.
+ */
 const shortFlags = new Map(Object.entries({ "--no-yes": "-n", "--long": "-l", "--call": "-c", "--parseable": "-p" }));
 
 const isFlag = (argument) => /^-./.test(argument);
@@ -65,8 +68,8 @@ function correctedCommand(script, { before, after }) {
     if (script === "start" && args.includes("--dry-run")) {
         return `${prefix}npm run review`;
     }
-    // npm rewrites flags before it logs them: -f becomes --force, and --dry-run=VALUE becomes two words. So if the log
-    // has --force or --dry-run, the user may have typed something else.
+    // Do not suggest kubectl arguments that may be wrong. `args` comes from npm's debug log, which turns -f into
+    // --force and splits --dry-run=VALUE into two words.
     const isUncertain = script === "kubectl" && (args.includes("--force") || args.includes("--dry-run"));
     if (!before.includes(script) || isUncertain || /secret|passw|token|auth/i.test(args.join(" "))) {
         return `${prefix}${command} -- ARGUMENTS`;
@@ -82,7 +85,10 @@ function quoted(word) {
     return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
-/** Drops the options before the program name in `npm exec --yes PROGRAM`, since those are meant for npm. */
+/**
+ * Drops the options of npx itself, which come before "pulumi-kubeadm" or "--".
+ * For example, `exec --yes pulumi-kubeadm up` becomes `npx pulumi-kubeadm up`.
+ */
 function withoutExecOptions(argv) {
     const program = argv.findIndex((word) => word === "--" || /^pulumi-kubeadm(@|$)/.test(word));
     return program === -1 ? [] : ["npx", ...argv.slice(program)];
@@ -128,8 +134,8 @@ function loggedArguments(npm) {
 }
 
 /**
- * Guesses the user's flags from the npm_config_* variables, if npm wrote no log. Ignores settings that come from the
- * shell's environment or from an .npmrc.
+ * Guesses which flags the user typed, from the npm_config_* variables.
+ * This is the fallback when the exact command line cannot be read from npm's debug log.
  */
 function inferredArguments(environOfNpm, env) {
     const nameOf = (key) => key.toLowerCase().replace("npm_config_", "").replaceAll("_", "-");
@@ -144,7 +150,7 @@ function inferredArguments(environOfNpm, env) {
         ...files.flatMap((file) => read(file).split("\n")),
     ].map((line) => /^\s*([\w.-]*)(?:\s*=\s*(\S*))?/.exec(line));
     // Whether an npm setting came from the shell's environment or an .npmrc, rather than from a flag.
-    // A flag can override both: if .npmrc has force=false but npm_config_force is "true", the user typed --force.
+    // A setting that is configured as false but is now "true" must have come from a flag.
     const isAmbient = (key) =>
         ambient.some(
             ([, name, value]) =>
@@ -169,11 +175,9 @@ function currentRefusal() {
     return npm && refusal(script, loggedArguments(npm) ?? inferredArguments(read(`${npm}/environ`), process.env));
 }
 
-/**
- * Detects flags that npm did not pass on, on systems without /proc such as macOS. Other package managers pass all flags
- * on, and need no check.
- */
+/** Returns an error message if npm swallowed flags meant for the script. Used on systems without /proc, like macOS. */
 function refusalWithoutProc(env) {
+    // Other package managers pass all flags to the script.
     const isNpm = env.npm_config_user_agent?.startsWith("npm/");
     return isNpm ? refusal(env.npm_lifecycle_event, inferredArguments("", env)) : undefined;
 }

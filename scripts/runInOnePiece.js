@@ -1,5 +1,5 @@
 "use strict";
-/* Loads a TypeScript entry point as one bundle: prebuilt in a release tarball, otherwise compiled in memory. */
+/* Runs a TypeScript entry point as one bundle. A release ships prebuilt bundles. A git clone builds them in memory. */
 const { readFileSync } = require("node:fs");
 const { join, relative } = require("node:path");
 

@@ -4,8 +4,8 @@
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit
 
-# `"${prepare[@]}" -- COMMAND` installs Pulumi and other missing software, then runs COMMAND. The loop below passes on
-# the calling script's --online or --offline flag.
+# Usage: "${prepare[@]}" -- COMMAND. This installs any missing software, such as Pulumi, and then runs COMMAND.
+# The calling script's --online or --offline flag is passed on.
 prepare=(node cli/bin.js prepare)
 for argument; do
   [[ $argument != --@(online|offline) ]] || prepare+=("$argument")

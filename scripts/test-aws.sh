@@ -15,7 +15,8 @@ main() {
   flock --nonblock 9 || refuse "another run is still testing or cleaning up; see $RUN/log"
   if [[ -e $RUN/unfinished ]]; then
     clean_up
-    (($# > 0)) || refuse "the previous test's leftovers had to be deleted first; to start a new test, run npm run test:aws again"
+    (($# > 0)) ||
+      refuse "this run only deleted the previous test's leftovers; to start a new test, run npm run test:aws again"
   elif (($# > 0)); then
     echo "nothing to clean up: all test runs from this folder have finished"
   else
@@ -71,7 +72,7 @@ claim_account() {
   local account left
   account=$(own_account)
   left=$(leftovers) || refuse "permission to list tagged resources is required; see AWS's error above"
-  [[ -z $left ]] || refuse "resources of another run have the tag pulumi-kubeadm: $STACK: ${left//$'\n'/ }"
+  [[ -z $left ]] || refuse "resources of another run still exist (tag pulumi-kubeadm=$STACK): ${left//$'\n'/ }"
   stack_data stack-file "$TEST_AWS_CIDR" "$AWS_REGION" >"$STACK_FILE"
   rm --force "$RUN/report.md"
   : >"$RUN/log"
@@ -84,18 +85,18 @@ clean_up() {
   local account
   read -r account AWS_REGION <"$RUN/unfinished"
   AWS_DEFAULT_REGION=$AWS_REGION
-  [[ $(own_account) == "$account" ]] || refuse "the last run has not been cleaned up; use credentials of account $account, where it ran"
+  [[ $(own_account) == "$account" ]] || refuse "the last run has not been cleaned up; to clean it up, rerun with credentials of account $account"
   await_keeper --clean
   [[ ! -e $RUN/unfinished ]] || exit 1
 }
 
-# Runs the test and the cleanup in a background process (keeper.sh), and follows the log.
-# This script holds a lock on $RUN/awaited while it waits. If it is interrupted or killed, keeper.sh sees that the lock
-# is free, stops the test, and starts the cleanup.
+# Starts keeper.sh, which runs the test and the cleanup in the background. Prints its log until it exits.
 await_keeper() {
   local from
   from=$(($(wc --bytes <"$RUN/log") + 1))
   rm --force "$RUN/status"
+  # Hold a lock while waiting. Interrupting or killing this script frees the lock, which tells keeper.sh to stop the
+  # test and clean up.
   exec 8>"$RUN/awaited"
   flock 8
   trap 'flock --unlock 8; echo "cleaning up; the cleanup continues even if this terminal is closed"' INT

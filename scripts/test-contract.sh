@@ -4,7 +4,8 @@ set -o errexit -o nounset -o pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 [[ " $* " == *".test.ts "* ]] || set -- 'test/contract/**/*.test.ts' "$@"
-# --no-config skips .mocharc.cjs, which excludes the contract tests. A third job keeps two cores busy while an engine
-# waits for its program, and while the longest file finishes.
+# --no-config skips .mocharc.cjs, which excludes the contract tests.
+# --jobs=3 is meant for a two-core computer. The extra job uses CPU time that would otherwise be idle, for example while
+# the Pulumi engine waits for a test's Pulumi program.
 exec npx mocha --no-config --import=tsx --require=./test/contract/support/requirePlugin.ts \
   --parallel --jobs=3 --forbid-only --timeout=10m "$@"

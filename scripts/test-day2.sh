@@ -2,11 +2,11 @@
 # Runs the named day-two e2e scenarios, which are files in test/e2e/scenarios/dayTwo.
 # It first prepares this computer as `npm start` does. The default scenario, `lifeCycle`, is short enough for CI.
 # --all runs every scenario that has not passed with the current source files; see docs/releasing.md.
-#   E2E_KILLS   Some tests kill `pulumi up` at one of ten points, then check that a rerun recovers. E2E_KILLS selects
-#               the points: 2 (the default) means the first two, and 4-10 means points 4 to 10.
-#               The scenario `upgrade` ignores E2E_KILLS, and always kills `pulumi up` ten times.
-#               In the scenario `deadMachine`, E2E_KILLS is the number of times each machine is killed (default 1).
-#   E2E_YEARS   How many times the scenario `years` repeats its changes.
+#   E2E_KILLS   `killedEngine` and `lostMembers` kill `pulumi up` at various points, then check that a rerun recovers.
+#               E2E_KILLS selects the points: 2 (the default) means the first two, and 4-10 means the fourth to tenth.
+#               For `deadMachine`, E2E_KILLS is how often to repeat each test that kills a machine (default 1).
+#   E2E_YEARS   How many years of maintenance the scenario `years` simulates (default 1). Each year includes scaling,
+#               replacing a machine, an upgrade and a restore.
 #   E2E_KEEP=1  Keep the machines and stack of the scenarios `adoptOwn` and `adoptKubeadm`, so that a later run can
 #               continue with the tests selected by mocha's --grep.
 #   E2E_KVM=1   Run virtual machines with KVM instead of emulation.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prepares this computer as `npm start` does, then runs the contract tests and the scenarios on real local clusters.
+# Installs any missing software, then runs the tests in test/contract and the end-to-end tests on clusters in Docker.
 set -o errexit -o nounset -o pipefail
 # shellcheck source=scripts/runners.sh
 source "$(dirname "${BASH_SOURCE[0]}")/runners.sh"

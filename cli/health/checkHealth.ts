@@ -67,12 +67,12 @@ function checkManaged(described: Described, seen: Observation, limits: Limits): 
 }
 
 /**
- * Removes all automatic fixes from a finding if any of them would rerun a setup script or set labels and taints. Such
- * fixes are unsafe while another problem (`obstacle`) exists, so the user is told to resolve that problem first.
+ * Drops a finding's automatic fixes if they would reapply the stack's configuration.
+ * @param obstacle The problem that makes reapplying unsafe, such as an outdated Pulumi state with old settings.
  */
 function withoutUnsafeFixes(finding: Finding, obstacle: Finding): Finding {
     const { fixes = [], ...rest } = finding;
     return fixes.every(({ kind }) => kind !== "step" && kind !== "node")
         ? finding
-        : { ...rest, repair: `first resolve this problem with ${obstacle.subject}: ${obstacle.what}` };
+        : { ...rest, repair: `fix another problem first (${obstacle.subject}: ${obstacle.what})` };
 }

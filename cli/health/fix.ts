@@ -3,7 +3,7 @@ import type { DescribedMachine } from "../stack/described";
 /**
  * The fixes that repair-machine.sh runs on a machine:
  * - "start" starts a systemd unit.
- * - "forget" deletes the file that marks a binary as installed, so that the setup script installs it again.
+ * - "forget" marks a binary as not installed. A later fix then reinstalls the binary.
  * - "register" re-registers a deleted Node.
  * - "grant-admin" recreates the ClusterRoleBinding kubeadm:cluster-admins.
  */
@@ -18,9 +18,9 @@ export type Fix =
     | { readonly kind: "node"; readonly machine: string }
     /** Deletes an addon's pod, so that its controller creates a new one. */
     | { readonly kind: "pod"; readonly namespace: string; readonly name: string }
-    /** Lets the next apply undo manual edits, by transferring the edited fields to the object's usual field manager. */
+    /** Takes back ownership (managedFields) of an object's manually edited fields, so that reapplying resets them. */
     | { readonly kind: "object"; readonly path: string }
-    /** Reruns a setup script. `name` is its Pulumi resource name without the cluster prefix: `worker-1-prepare`. */
+    /** A fix that reruns a setup script, such as `worker-1-prepare`. */
     | { readonly kind: "step"; readonly name: string };
 
 /** Marks a problem as repairable. The advice shown to the user is "npm run repair" or "npm run repair; <more>". */
@@ -28,19 +28,17 @@ export function repairedBy(fixes: readonly Fix[], more?: string): { repair: stri
     return { repair: ["npm run repair", ...(more === undefined ? [] : [more])].join("; "), fixes };
 }
 
-/**
- * A fix that reruns the setup script named `step` on a machine. On a worker it always reruns prepare.sh instead,
- * because that causes all of the worker's other scripts to run again too.
- */
+/** Returns the fix that reruns the setup script `step` on a machine. */
 export function rerun(
     { name, machineName = name, role }: DescribedMachine,
     step: "prepare" | "settle" | "membership" | "address",
 ): Fix {
+    // On a worker, rerunning "prepare" reruns all setup scripts. On a load balancer, "settle" is named "haproxy".
     const own = role === "worker" ? "prepare" : role === "load-balancer" && step === "settle" ? "haproxy" : step;
     return { kind: "step", name: `${machineName}-${own}` };
 }
 
-/** The fixes that reinstall a binary: delete the file that marks it as installed, then rerun the setup script. */
+/** Returns two actions that together reinstall a binary: mark it as not installed, then rerun the setup script. */
 export function reinstall(machine: DescribedMachine, target: string): Fix[] {
     return [{ kind: "machine", machine: machine.name, action: "forget", target }, rerun(machine, "settle")];
 }

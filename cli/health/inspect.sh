@@ -23,7 +23,7 @@ main() {
   [[ ! -e /run/reboot-required ]] || line reboot
   [[ ! -e /var/lib/pulumi-kubeadm/machine-of ]] || line claim
   line clock "$started" "$(date +%s.%N)"
-  # Lets the parser detect a truncated report.
+  # Print "end" as the last line. If it is missing, the CLI knows that the report was cut off.
   line end
 }
 
@@ -203,7 +203,7 @@ dns_answers() {
   done
   name=$(printf '\\x00\\x%02x' "$length")'\x12\x34\x01\x00\x00\x01\x00\x00\x00\x00\x00\x00'$name'\x00\x00\x01\x00\x01'
   for _ in 1 2 3; do
-    # The last hex digit that od prints is the DNS response code; 0 is NOERROR.
+    # Read the reply's length, ID and flags (two bytes each). The last hex digit is the response code; 0 is NOERROR.
     answer=$(timeout 2 bash -c "exec 3<>/dev/tcp/$address/53 && printf '$name' >&3 && od -An -tx1 -N6 <&3" 2>/dev/null) || continue
     [[ $answer != *0 ]] || return 0
   done

@@ -18,7 +18,7 @@ export interface NodeObject {
     readonly drainedFor?: string;
     /** Keys of the node's NoSchedule and NoExecute taints. */
     readonly taints: readonly string[];
-    /** The worker pool of a node that an Auto Scaling group launched; empty for other nodes. */
+    /** The name of the node's worker pool, if the node joined by itself from an Auto Scaling group. Otherwise empty. */
     readonly selfJoinedFor: string;
     readonly registration?: Registration;
 }

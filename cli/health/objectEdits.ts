@@ -36,9 +36,8 @@ export interface Edit {
 }
 
 /**
- * The annotation that marks an object's repair as unfinished. `npm run repair` first takes ownership of the manually
- * edited fields, then resets their values. After the first action, managedFields no longer shows the edits, so this
- * annotation is the only way to detect an interrupted repair.
+ * Marks an object whose repair is unfinished. Manual edits are detected through managedFields, which a repair resets
+ * first. Without this annotation, an interrupted repair would hide the edits.
  */
 export const repairingAnnotation = "pulumi-kubeadm/repairing";
 

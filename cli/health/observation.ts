@@ -17,11 +17,11 @@ export interface Observation {
     readonly machines: ReadonlyMap<string, Result<MachineReport>>;
     readonly api: Result<ApiAnswer>;
     /**
-     * The live state of the Kubernetes objects that the stack manages, by API path.
-     * `objects` and `risks` are absent if the API server is unreachable, or if the list of managed objects
-     * (`Described.inventory`) was not loaded.
+     * The live Kubernetes objects that the stack manages, by API path. Absent if the API server is unreachable, or if
+     * the list of managed objects was not loaded.
      */
     readonly objects?: Result<ReadonlyMap<string, LiveObject>>;
+    /** Obstacles to the next update, such as a failing webhook. Absent whenever `objects` is absent. */
     readonly risks?: Result<readonly Risk[]>;
     /** True if the API server check was skipped, because this computer has no route to the API server. */
     readonly isCutOff: boolean;

@@ -4,11 +4,11 @@ export const observedNote: Finding = {
     severity: "note",
     section: "cluster",
     subject: "cluster",
-    what: "is not managed (adoption: observe): updates do not change its nodes, and drift is not checked",
-    repair: "to manage the cluster, set `adoption: manage`, then run npm run review and npm start (docs/tasks/adopt.md)",
+    what: "is configured with `adoption: observe`, so pulumi up changes no nodes and drift is not checked",
+    repair: "to let this stack configure the nodes, set `adoption: manage`, then run npm run review and npm start (docs/tasks/adopt.md)",
 };
 
-/** Matches repair advice that would change a node, and so must not be given with `adoption: observe`. */
+/** Matches repair advice that would change a node. */
 const changesNodes = /npm (start|run repair|run reboot)|\breplac|member remove|delete node/;
 
 /**
@@ -20,6 +20,6 @@ export function withManualAdvice({ severity, section, subject, what, repair }: F
     const clauses = repair.split("; ");
     const end = clauses.findIndex((clause) => changesNodes.test(clause));
     const advice =
-        end === -1 ? clauses : [...clauses.slice(0, end), "fix this by hand, since `adoption: observe` is set"];
+        end === -1 ? clauses : [...clauses.slice(0, end), "fix this by hand, as `adoption: observe` disables repairs"];
     return { severity, section, subject, what, repair: advice.join("; ") };
 }

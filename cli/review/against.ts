@@ -55,8 +55,8 @@ function linesOf({ refused, happens, documents }: Review): string[] {
 /** Detects resource inputs that changed after the review was saved, such as a secret. Names the affected machines. */
 function changedChecksums(reviewed: Review, now: Review): string[] {
     const steps = Object.entries(now.checksums).filter(([name, sum]) => (reviewed.checksums[name] ?? sum) !== sum);
-    // The *-state-record and *-state-revision resources change whenever any other resource does, so list them only if
-    // nothing else differs.
+    // Two bookkeeping resources store the stack's revision number, so they change along with every other resource.
+    // Report them only if nothing else differs.
     const others = steps.filter(([name]) => !/-state-(record|revision)$/.test(name));
     const machines = new Set(
         (others.length > 0 ? others : steps).map(([name]) => name.replace(/(?<=-\d+)-[a-z]+$/, "")),
@@ -64,6 +64,6 @@ function changedChecksums(reviewed: Review, now: Review): string[] {
     return machines.size === 0
         ? []
         : [
-              `~ ${namesInShort([...machines].sort(byNumber))}: same Pulumi operations, but with a different secret, input or program version`,
+              `~ ${namesInShort([...machines].sort(byNumber))}: same operations as in the saved review, but a secret or another input differs`,
           ];
 }

@@ -19,10 +19,7 @@ export interface ClusterPreview {
 export interface SplitPreview {
     /** The KubeadmCluster components, sorted by name. */
     readonly components: readonly ClusterPreview[];
-    /**
-     * The cluster that is configured in Pulumi.STACK.yaml. Its `steps` are empty if the stack declares its clusters as
-     * KubeadmCluster components instead.
-     */
+    /** The cluster configured in Pulumi.STACK.yaml. Has no `steps` if the stack uses KubeadmCluster components. */
     readonly program: ClusterPreview;
     /** Planned operations on resources that the user declared alongside the KubeadmCluster components. */
     readonly otherSteps: readonly Step[];

@@ -44,11 +44,7 @@ export function descriptions(cluster: ClusterSteps): Description[] {
     ];
 }
 
-/**
- * Returns a node's configuration before and after the update, read from the inputs of Pulumi components.
- * Configuration that nodes share, such as KubeletConfiguration, has its own components, passed in `documents`. A stack
- * deployed by an older pulumi-kubeadm lacks those, so its old values are read from the node's component.
- */
+/** Returns a node's configuration before and after the update, read from the inputs of Pulumi components. */
 function describeNode(
     name: string,
     nodes: ReadonlyMap<string, Step>,
@@ -58,8 +54,10 @@ function describeNode(
     const own = inputsOf(nodes.get(name));
     const base = isWorker ? fromPool(name, nodes.get(`${poolOfName(name)}-pool`), own.before) : own;
     const [before, after] = [{ ...base.before }, { ...base.after }];
+    // Add the configuration that nodes share, such as the KubeletConfiguration. Each has its own Pulumi component.
     for (const { key, name: component } of sharedDocuments.filter((each) => each.appliesToWorkers || !isWorker)) {
         const shared = inputsOf(documents.get(component));
+        // Fall back to the node's own inputs, where older pulumi-kubeadm versions stored the shared configuration.
         const [from, to] = [shared.before[key] ?? own.before[key], shared.after[key]];
         [before[key], after[key]] = from === undefined || to === undefined ? [] : [from, to];
     }
@@ -71,8 +69,8 @@ function fromPool(name: string, pool: Step | undefined, formerInputs: Inputs): O
     if (pool?.op === "update") {
         return { before: workerInputs(name, before), after: workerInputs(name, after) };
     }
-    // Older pulumi-kubeadm versions stored a JoinConfiguration per worker, with that worker's address and flags. It
-    // cannot be compared with the one built from the pool's settings, so use the old one on both sides of the diff.
+    // Older pulumi-kubeadm versions stored a JoinConfiguration per worker, which cannot be compared with the pool's
+    // settings. Use that old value as both `before` and `after`, so that the review shows no false diff.
     const { nodeConfiguration } = formerInputs;
     return pool?.op === "create" && nodeConfiguration !== undefined
         ? { before: formerInputs, after: { ...workerInputs(name, after), nodeConfiguration } }

@@ -19,7 +19,7 @@ export interface DocumentChange {
 /** Number of context lines around a change. */
 const context = 2;
 
-/** The review shows no diff for these Pulumi resource inputs. */
+/** Pulumi resource inputs that are not configuration documents, so the review shows no diff for them. */
 const notDocuments = ["address", "role", "maxUnavailable"];
 
 /**

@@ -46,7 +46,7 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
     );
     const joining = [...balancers.map(({ urn }) => machineOf(urn)), ...newNodes(preview.steps)].sort(byNumber);
     const joins = adopts || joining.length === 0 ? [] : [happening(joining, "joins the cluster")];
-    // `pulumi up` joins new workers before it updates the existing workers, so list them in that order.
+    // New workers join before existing workers are updated. The list below follows that order.
     const onlyWorkersJoin = joining.every((name) => kindOf(name) === "worker");
     return [
         ...clusterDeletion(preview.steps),
@@ -96,7 +96,7 @@ export function affectsAllMachines(happens: readonly Pick<Happening, "nodes">[])
 
 const apiNotices: Readonly<Record<NonNullable<Effect["api"]>, string>> = {
     reconnect: "API clients may have to reconnect",
-    pause: "the API may pause for a few seconds at a time",
+    pause: "the Kubernetes API may stop responding for a few seconds at a time",
     outage: "the API is unavailable during this step",
     clusterOutage: "the cluster is down until the restore completes, and all of its pods restart",
 };
@@ -155,7 +155,7 @@ function adoptedAddons(steps: readonly Step[]): Happening[] {
         .filter(({ urn, op }) => typeOf(urn) === "kubeadm:index:Addon" && op === "create" && !isOptionalAddon(urn))
         .filter(({ newState }) => (newState?.inputs?.["manifest"] ?? "") !== "")
         .map(({ urn }) =>
-            happening([wholeCluster], `${nameOf(urn)} is adopted by this stack, and installed or updated if needed`),
+            happening([wholeCluster], `${nameOf(urn)} is installed, or taken over and updated if it already exists`),
         );
 }
 
@@ -174,11 +174,11 @@ function uploadChanges(steps: readonly Step[]): Happening[] {
 /** Shown instead of node names when a change affects the whole cluster, such as an addon upgrade. */
 export const wholeCluster = "the cluster";
 
-/** The effect on workloads when an addon is installed or removed. */
+/** Maps an addon change to a note about its effect on workloads. */
 const addonsNoticed: Readonly<Record<string, string>> = {
-    "network-policies is new": "existing NetworkPolicies are enforced from this update on",
+    "network-policies is new": "existing NetworkPolicies start to take effect",
     "network-policies is removed": "NetworkPolicies are not enforced any more",
-    "metrics-server is new": "the installation is skipped if the cluster already has another metrics API server",
+    "metrics-server is new": "the installation is skipped if another Service already serves the metrics API",
     "metrics-server is removed":
         "HorizontalPodAutoscalers and `kubectl top` have no metrics, unless another metrics API server provides them",
 };

@@ -13,13 +13,13 @@ export function kubeconfigChanges(steps: readonly Step[]): Happening[] {
             nodes: [wholeCluster],
             what: `kubeconfig ${nameOf(urn).replace(/^kubeconfig-/, "")} ${changeOf(step)}`,
             why: step === undefined ? "" : "kubeconfigs",
-            noticed: isRevoked ? "all copies of this kubeconfig stop working, even if you add it again later" : "",
+            noticed: isRevoked ? "all copies of this kubeconfig stop working, even if you reuse its name later" : "",
             isFinal: isRevoked,
         };
     });
 }
 
-/** Describes the change to a kubeconfig. `step` is undefined if only its certificate changes. */
+/** Describes Pulumi's planned operation on a kubeconfig. `step` is undefined if only the certificate changes. */
 function changeOf(step: Step | undefined): string {
     if (step === undefined) {
         return "gets a new certificate, so its users need a new copy";

@@ -13,9 +13,7 @@ function marker({ stack, cluster }: Review): string {
     return `<!-- pulumi-kubeadm review of ${stack}${cluster === undefined ? "" : `, cluster ${escaped(cluster)}`} -->`;
 }
 
-/**
- * The review as a pull request comment. Parts that exceed the size limit are omitted, and the last line says how many.
- */
+/** Formats the review as a pull request comment of at most `limit` characters. Sections that do not fit are omitted. */
 export function markdown(review: Review, limit = sizeLimit): string {
     const head = [marker(review), `**${escaped(summary(review))}**`];
     const happens = review.happens.map((each, index) => `${index + 1}. ${listItem(each)}`).join("\n");

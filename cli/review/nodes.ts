@@ -1,8 +1,8 @@
 import { nameOf, type Preview, type Step, typeOf, typesOf } from "./preview";
 
 /**
- * The Pulumi component type of control planes and worker pools. Older pulumi-kubeadm releases also used it for
- * individual workers.
+ * The Pulumi component type of each control plane node and of each worker pool. Older pulumi-kubeadm versions also used
+ * it for each worker.
  */
 export const nodeType = "kubeadm:index:Node";
 
@@ -12,12 +12,12 @@ export interface ClusterSteps extends Pick<Preview, "steps"> {
     readonly declared?: readonly string[];
 }
 
-/** Whether a resource is a worker pool's component. Nodes have the same type, but their names end in a number. */
+/** Whether a resource is a worker pool. Pools and nodes share a Pulumi type, so the name decides. */
 export function isPool(urn: string): boolean {
     return typeOf(urn) === nodeType && urn.endsWith("-pool");
 }
 
-/** Whether a resource is a script (a Pulumi Command) that belongs to a node or a worker pool. */
+/** Whether a resource is a Pulumi Command whose parent is a node or a worker pool. */
 export function isNodeCommand(urn: string): boolean {
     return typesOf(urn).at(-2) === nodeType && typeOf(urn).startsWith("command:");
 }

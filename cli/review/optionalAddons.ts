@@ -5,7 +5,7 @@ const kept = "its CRDs, namespaces and volumes are kept";
 /** The effect on workloads when a built-in addon is removed. */
 const removalNotices: Readonly<Record<string, string>> = {
     traefik: "Ingresses and Gateways are kept, but no longer served",
-    metallb: "the addresses of LoadBalancer Services stop answering",
+    metallb: "the external IPs of LoadBalancer Services become unreachable",
     "local-path": "existing volumes keep working, but new PVCs stay Pending",
     "gateway-api": "the CRDs, Gateways and routes are kept, but Traefik no longer serves the routes",
 };
@@ -32,7 +32,7 @@ export function optionalAddonChanges(steps: readonly Step[]): { readonly what: s
         .map(addonOf);
     const applied = [...new Set(names)].map((name) => {
         const verb = verbs[components.find(({ urn }) => addonOf(urn) === name)?.op ?? ""];
-        return { what: `${name} ${verb ?? "is applied again, with its current secrets and options"}`, noticed: "" };
+        return { what: `${name} ${verb ?? "is applied again, possibly due to a changed Pulumi secret"}`, noticed: "" };
     });
     // Sort for a stable order, because `up --reviewed` compares these lines with those saved by `review --save`.
     return [removed, applied].flatMap((lines) => lines.sort((one, other) => (one.what < other.what ? -1 : 1)));

@@ -5,10 +5,7 @@ import { nameOf, type Plan } from "./preview";
 /**
  * Returns a hash of each resource's planned change, by resource name. The hashes reveal whether two plans differ, even
  * in scripts and secrets that the preview does not show.
- *
- * Secrets in the user's own resources (`otherUrns`) are left out, because a weak secret could be brute-forced from the
- * hash. Secrets in the cluster's resources (`urns`) are included. Their hashes also cover private keys, which makes
- * brute force infeasible.
+ * `urns` are the cluster's resources, and `otherUrns` are the user's own.
  */
 export function checksums(
     { resourcePlans = {} }: Plan,
@@ -21,6 +18,8 @@ export function checksums(
     for (const urn of [...new Set([...urns, ...others])].sort()) {
         const { goal, steps } = resourcePlans[urn] ?? {};
         const name = nameOf(urn);
+        // Mask the secrets of the user's resources, because a weak password could be guessed from its hash.
+        // The cluster's secrets stay in the hash, so that changing one invalidates a saved review.
         const inputs = others.has(urn) ? comparableInputs(goal?.inputDiff, names) : goal?.inputDiff;
         changes.set(name, [...(changes.get(name) ?? []), stableJson([steps, inputs], names)]);
     }

@@ -81,7 +81,7 @@ export function nameOf(urn: string): string {
     return urn.split("::").slice(3).join("::");
 }
 
-/** Matches the Pulumi component types that represent a machine or a worker pool. */
+/** Matches the Pulumi component types of machines. Beware that worker pools also have the type Node. */
 export const machineTypes = /^kubeadm:index:(Node|EtcdMember|LoadBalancer)$/;
 
 /** The machine name in a URN. A load balancer's name is shortened: "prod-load-balancer" becomes "load-balancer". */

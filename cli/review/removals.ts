@@ -10,9 +10,8 @@ const platformMachineTypes = /^kubeadm:platforms:(Local|Host|Aws)Machine$/;
 const machineResourceTypes = /^(command:|aws:ec2\/instance:)/;
 
 /**
- * Finds machines that Pulumi will delete, but whose removal is not among the changes that the Pulumi program logged
- * (`announced`). This happens when a failed removal is retried: the program no longer finds the node in the stack
- * outputs, but the Pulumi state still holds some of the node's resources.
+ * Finds machines that Pulumi will delete although the Pulumi program did not log their removal in `announced`. This
+ * happens when a failed removal is retried: the machine is gone from the stack outputs, but not yet from the state.
  */
 export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly Effect[]): Effect[] {
     const deleted = cluster.steps.filter(({ op }) => op === "delete").map(({ urn }) => urn);
@@ -22,8 +21,8 @@ export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly E
         ...deleted.filter((urn) => platformMachineTypes.test(typeOf(urn))).map(platformMachineOf),
     ];
     const names = new Set([
-        // A deleted component does not mean a removed node if the node is still configured. Upgrading from an older
-        // pulumi-kubeadm deletes each worker's own component, but keeps the worker.
+        // Skip nodes that are still configured. Older pulumi-kubeadm versions had one Pulumi component resource per
+        // worker. Upgrading deletes those resources, but the workers stay in the cluster.
         ...components.filter((name) => !declared.includes(name)),
         ...nodesWith(cluster.steps, "delete", ["admit"]),
         ...deleted.filter(isMachineResource).map(platformMachineOf),
@@ -48,7 +47,7 @@ function platformMachineOf(urn: string): string {
     return nameOf(urn).replace(/^machines-/, "");
 }
 
-/** Whether a resource name is a machine's name, such as `worker-1`. False for `worker-pool` or `worker-1-join`. */
+/** Whether a resource name names a machine, such as `bastion` or `worker-1`, but not `worker-1-join`. */
 function isMachineName(name: string): boolean {
     return kindOf(name) === "support" || /-\d+$/.test(name);
 }

@@ -12,15 +12,15 @@ interface Rerun {
 /** The text that the review shows when a script runs again on an existing machine, by script name. */
 const scriptDescriptions: Readonly<Record<string, string>> = {
     haproxy: "HAProxy reloads, connections stay open",
-    membership: "its labels and taints are set",
+    membership: "the configured labels and taints are applied",
     prepare: "its operating system is checked, and reconfigured where needed",
-    rollout: "an interrupted rolling update resumes and reconfigures the node if needed",
+    rollout: "its pool's interrupted update resumes, and the node is reconfigured if needed",
     sysctls: "its kernel parameters are reapplied without a restart",
     "sysctls-globs": "its kernel parameters are reapplied without a restart",
     settle: "its configuration is reconciled, and services restart if needed",
 };
 
-/** Describes the scripts that run again on existing machines, by machine name. */
+/** Maps each existing machine's name to a description of the setup scripts that the update will rerun on it. */
 export function reruns(cluster: ClusterSteps): Map<string, string> {
     const byNode = new Map<string, Set<string>>();
     for (const { node, script } of [...machineReruns(cluster.steps), ...workerReruns(cluster)]) {
@@ -61,8 +61,9 @@ function workerReruns(cluster: ClusterSteps): Rerun[] {
 }
 
 /**
- * Lists the scripts that run again on a pool's workers during a rolling update. `renewed` names the workers on which
- * Pulumi will run the `prepare` or `join` script.
+ * Lists the scripts that a rolling update will rerun on a pool's workers.
+ * - `staying`: the nodes that are in the cluster both before and after the update.
+ * - `renewed`: the workers on which Pulumi will run the setup script `prepare` or `join`.
  */
 function rolloutReruns(
     { urn, oldState, newState }: Step,
@@ -74,7 +75,7 @@ function rolloutReruns(
     const resumes = from === to && !renewed.some(isInPool);
     return staying.filter(isInPool).flatMap((node) => {
         const [was, is] = [before.get(node), after.get(node)];
-        // `is` holds the checksums of the worker's new configuration. If the preview lacks them, assume a change.
+        // `machine` is a checksum of the worker's configuration. If it is changed or unknown, expect "settle" to rerun.
         if (is === undefined || was?.machine !== is.machine || renewed.includes(node)) {
             return [{ node, script: "settle" }];
         }

@@ -23,8 +23,8 @@ export function awsChanges(steps: readonly Step[]): ResourceChange[] {
 }
 
 /**
- * Finds Auto Scaling instance refreshes that are not among the changes that the Pulumi program logged (`announced`).
- * Any change to a worker pool's launch template starts a refresh, even one caused only by upgrading pulumi-kubeadm.
+ * Finds Auto Scaling instance refreshes that the Pulumi program did not log in `announced`. For example, upgrading
+ * pulumi-kubeadm can change a pool's launch template, and every such change starts a refresh.
  */
 export function unannouncedRefreshes(steps: readonly Step[], announced: readonly Effect[]): Effect[] {
     const known = announced.flatMap(affectedPools);

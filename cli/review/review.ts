@@ -126,7 +126,7 @@ function errorsOf({ diagnostics }: Preview): string[] {
         .filter((line) => line !== "" && !/^(preview failed|update failed)$/.test(line));
 }
 
-/** Formats each policy violation with the given enforcement level as one line: policy name, problem and remedy. */
+/** Selects the policy violations whose enforcement level is `level`, and formats each as one line. */
 function violationLines({ violations = [] }: Preview, level: string, split: SplitPreview, only?: string): string[] {
     return violations
         .filter(({ enforcementLevel }) => enforcementLevel === level)

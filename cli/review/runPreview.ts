@@ -21,13 +21,13 @@ export async function previewStack(stack: Stack, flags: readonly string[] = []):
     // The plan contains plaintext secrets, so it is read from Pulumi's stdout and never written to disk.
     const preview = ["preview", ...flags, "--json", ...events, "--show-secrets", "--save-plan", "/dev/stdout"];
     const args = pulumiArguments(stack, [...preview, ...(await policyFlags(stack, flags))]);
-    // `| cat` gives Pulumi a real pipe. Node.js uses sockets for child output, and Linux cannot open a socket as
-    // /dev/stdout. The pipe hides Pulumi's exit code, but the errors are in the JSON output.
+    // Pulumi writes the plan to /dev/stdout. Linux cannot open that path if stdout is a socket, as it is under Node.js,
+    // so `| cat` provides a real pipe. The pipe hides Pulumi's exit code, but the errors are in the JSON output.
     const { stdout } = await capture("sh", ["-c", 'pulumi "$@" | cat', "sh", ...args], { env, showsErrors: true });
     return readPreview(stdout);
 }
 
-/** Whether the current preview is error-free and matches the user's saved preview. If not, prints why. */
+/** Whether the current review (`now`) has no errors and matches the saved one (`reviewed`). If not, prints why. */
 export function matchesReview(reviewed: Review, now: Review): boolean {
     const lines = differences(reviewed, now);
     if (lines.length === 0 && now.refused.length === 0) {
@@ -35,7 +35,7 @@ export function matchesReview(reviewed: Review, now: Review): boolean {
     }
     const reason =
         lines.length === 0
-            ? "this update has the same errors as when the review was saved"
+            ? "the preview still fails with the errors listed in the saved review"
             : "the update differs from the saved review";
     process.stderr.write(
         [`${reason}, and nothing was done:`, ...lines, "", "what the update would do now:", "", text(now)].join("\n"),

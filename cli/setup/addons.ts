@@ -13,7 +13,7 @@ import { downloadTarget } from "./system";
 
 /** Which scripts to run to download or build the stack's addons, and any problems that block the setup. */
 export interface AddonSetup {
-    /** Empty if there is nothing to download or build. */
+    /** The scripts to run. Empty if there is nothing to download or build. */
     readonly calls: readonly ScriptCall[];
     readonly problems: readonly string[];
 }

@@ -32,7 +32,7 @@ const costs = new Map<string, Row>([
     ["images", [15, 0, 500]],
     ["archives", [10, 0, 300]],
     ["shared", [10, 0, 300]],
-    // Downloads.
+    // Downloads. Each row is [seconds, MB downloaded, MB on disk].
     ["download-pulumi", [45, 250, 900]],
     ["download-kubeadm", [12, 70, 70]],
     ["download-kubelet", [10, 60, 60]],
@@ -45,14 +45,16 @@ const costs = new Map<string, Row>([
     ["download-addon", [1, 1, 1]],
     ["pull-traefik", [12, 55, 400]],
     ["pull", [5, 20, 60]],
-    // The task "machine" builds the Docker image that local machines run. "store" fills the containerd image store that
-    // they share. "cluster" is the first `pulumi up`.
-    ["machine", [35, 90, 400]],
-    ["store", [18, 0, 1200]],
-    ["cluster", [90, 0, 1500]],
+    // Creating a local cluster. As above, each row is [seconds, MB downloaded, MB on disk].
+    ["machine", [35, 90, 400]], // Builds the Docker image that the machines run.
+    ["store", [18, 0, 1200]], // Fills the containerd image store that the machines share.
+    ["cluster", [90, 0, 1500]], // Runs the first `pulumi up`.
 ]);
 
-/** The total cost of tasks. Each name is a key of the table above, with an optional suffix like "-1.37.1" or ":v3". */
+/**
+ * Adds up the time, download size and disk space of the tasks in `work`. A task is a key of `costs`, optionally with a
+ * version, as in "kubernetes-1.37.1".
+ */
 export function costOf(work: readonly string[]): Cost {
     const rows = work.map((task) => rowOf(task.replace(/:.*/, "")));
     const sum = (column: 0 | 1 | 2): number => rows.reduce((total, row) => total + row[column], 0);

@@ -10,8 +10,8 @@ export interface OpenOptions {
     /** Whether to create the stack if it does not exist in the user's Pulumi backend. */
     readonly creates?: boolean;
     /**
-     * Opens the stack even if its Pulumi state seems to be lost, that is, if the stack has a kubeconfig or encrypted
-     * config values but no state.
+     * Opens the stack even if its Pulumi state is missing while files from an earlier deployment, such as a kubeconfig,
+     * remain.
      */
     readonly acceptsLostState?: boolean;
 }
@@ -29,7 +29,8 @@ export async function openStack(stack: Stack, options: OpenOptions = {}): Promis
     if (options.acceptsLostState !== true) {
         refuseMissingState(stack);
     }
-    // The "" stops readSummary from reading the Pulumi state. A damaged state must not block `pulumi stack import`.
+    // Pass "" as the Pulumi state, because the real one may be damaged. Pulumi must still get installed, so that the
+    // user can run `pulumi stack import`.
     await useToolchain(await chooseSource(readSummary(stack, "")));
     useBackend(stack);
     await ensureStack(stack, options.creates === true ? "create" : "find");

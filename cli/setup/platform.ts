@@ -44,7 +44,7 @@ export async function prepareMachines(
     for (const call of [...versions.map((version) => fillMirror(source, version)), ...addons]) {
         await runScript(call);
     }
-    // Check Docker again: if another stack was destroyed in the meantime, the daemon may have been stopped.
+    // Check Docker again, because a concurrent `destroy` of another stack may have stopped the idle daemon.
     await ensureDocker();
     await runScript(machineImage);
 }

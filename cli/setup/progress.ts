@@ -13,7 +13,7 @@ const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 let display: { readonly folder: string; readonly timer: NodeJS.Timeout } | undefined;
 
-/** Shows a progress line while `action` runs. `work` lists the task names. A nested call adds no second line. */
+/** Shows a progress line for the tasks named in `work` while `action` runs, unless a line is already shown. */
 export async function withProgress<T>(work: readonly string[], action: () => Promise<T>): Promise<T> {
     if (work.length === 0 || display !== undefined) {
         return action();

@@ -17,9 +17,8 @@ export interface Source {
 }
 
 /**
- * Chooses whether to download software (online) or build it (offline). The --online and --offline flags override
- * PULUMI_KUBEADM_SOURCE. The default is online if a mirror is configured or the official sites respond. Child processes
- * inherit the choice through environment variables.
+ * Chooses whether to download Pulumi and Kubernetes (online) or to build them from source (offline). `asked` is the
+ * value of the --online or --offline flag.
  */
 export async function chooseSource(summary: StackSummary, asked?: SourceMode): Promise<Source> {
     const { mirror } = summary;
@@ -29,8 +28,10 @@ export async function chooseSource(summary: StackSummary, asked?: SourceMode): P
     if (usesMirror) {
         process.env["BASE_URL"] = mirror;
     }
+    // A configured mirror serves the official releases, so it implies "online".
     const requested = asked ?? variable("PULUMI_KUBEADM_SOURCE") ?? (usesMirror ? "online" : undefined);
     const source = requested === undefined ? await detectSource() : requestedSource(requested);
+    // Pass the choice on to child processes.
     process.env["PULUMI_KUBEADM_SOURCE"] = source.mode;
     process.env["PULUMI_KUBEADM_CACHE"] = cacheFolder();
     return source;
@@ -53,15 +54,13 @@ function requestedSource(mode: string): Source {
     return { mode, reason: "as requested" };
 }
 
-/**
- * Returns mode "online" if the Pulumi and Kubernetes download sites respond, and "offline" otherwise. Failed requests
- * are retried only if the cache holds no Pulumi CLI built from source.
- */
+/** Chooses "online" if the Pulumi and Kubernetes download sites respond, and "offline" otherwise. */
 async function detectSource(): Promise<Source> {
     if (!isLinux()) {
         return { mode: "online", reason: "since offline builds require Linux" };
     }
     const flags = ["--fail", "--silent", "--show-error", "--location", "--max-time", "5"];
+    // If a download site is unreachable, the fallback is a slow build from source. Retry unless that build is cached.
     const retries = ["--retry", hasOfflineBuild() ? "0" : "2"];
     for (const path of [pulumiChecksums, "dl.k8s.io/release/stable.txt"]) {
         const url = new URL(`https://${path}`);

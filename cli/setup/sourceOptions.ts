@@ -10,7 +10,7 @@ export interface SourceOptions {
 export function addSourceOptions(command: Command): void {
     command
         .option("--online", "download the official Pulumi and Kubernetes releases")
-        .option("--offline", "build Pulumi and Kubernetes from source instead")
+        .option("--offline", "build Pulumi and Kubernetes from source, for when their download sites are unreachable")
         .on("option:online", () => command.setOptionValue("source", "online"))
         .on("option:offline", () => command.setOptionValue("source", "offline"));
 }

@@ -21,7 +21,10 @@ export function requireLocalSupport(): void {
     requireLinux("platform local", "use platform hosts or aws");
 }
 
-/** Whether the stack's machines are Docker containers on this computer. Assumed on Linux if the platform is unknown. */
+/**
+ * Whether the stack's machines are Docker containers on this computer. If the stack's platform is unknown, returns true
+ * on Linux, where such containers can run.
+ */
 export function needsLocalMachines({ platform }: StackSummary): boolean {
     return platform === "local" || (platform === "unknown" && isLinux());
 }

@@ -13,8 +13,8 @@ export function builtInBackend({ folder }: Stack): string {
 }
 
 /**
- * The path of a symlink to the files that the last `destroy` archived. Its name contains "@", so that it cannot clash
- * with a stack's folder.
+ * The path of a symlink to the archive folder of the last `destroy`. Stack names cannot contain "@", so the symlink
+ * never clashes with a stack's folder.
  */
 export function lastArchive({ folder, name }: Stack): string {
     return join(dirname(folder), `.${name}@stopped`);
@@ -62,7 +62,7 @@ export function backendProblem(stack: Stack): string | undefined {
             : `the state of stack ${name} is in ${builtIn}, but the selected backend is ${selected}; put PULUMI_BACKEND_URL=file://${builtIn} in front of the command, or move the stack to the other backend (docs/tasks/state.md)`;
     }
     if (readIfPresent(join(folder, "kubeconfig")) !== "" && !existsSync(builtIn)) {
-        return `the state of stack ${name} is missing, or is in a backend that is not selected; run pulumi login or set PULUMI_BACKEND_URL, or restore ${builtIn} from a backup; if there is no backup, see docs/tasks/adopt.md. If the stack's cluster no longer exists, remove only ${folder}/kubeconfig; keep the folder, which may hold backups and a passphrase`;
+        return `the state of stack ${name} is missing. If the state is in another backend, run pulumi login or set PULUMI_BACKEND_URL. If the state is lost, restore ${builtIn} from a backup; without a backup, see docs/tasks/adopt.md. If the cluster no longer exists, delete ${folder}/kubeconfig to clear this error. Keep the rest of that folder, which may hold backups and a passphrase`;
     }
     const organization = qualifiedName.slice(0, -name.length);
     return ["", "organization/", `organization/${projectName}/`].includes(organization)

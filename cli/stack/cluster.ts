@@ -34,7 +34,10 @@ export interface Connections {
     readonly knownHosts: string | undefined;
     readonly bucket: ClusterAccess["bucket"];
     readonly mirror: string | undefined;
-    /** The name prefix of the machines' Pulumi resources. Empty unless the stack uses the KubeadmCluster component. */
+    /**
+     * The name prefix of the machines' Pulumi resources. Empty if the cluster is configured in Pulumi.STACK.yaml
+     * instead of as a KubeadmCluster component.
+     */
     readonly prefix: string;
 }
 

@@ -25,8 +25,7 @@ export function writeClusterFiles(stack: Stack, cluster: Cluster): string {
     };
     if (usesAgent) {
         rmSync(join(folder, "login-key"), { force: true });
-        // The cluster was deployed with the user's SSH agent, so restore SSH_AUTH_SOCK. The CLI unsets it at startup if
-        // the stack file now has an SSH key, even if that key has not been deployed yet.
+        // The machines were deployed with the SSH agent, so use it even if the stack's config now sets an SSH key.
         revealAgent();
     }
     if (bastion === undefined) {

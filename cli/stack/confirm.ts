@@ -3,7 +3,7 @@ import { createInterface } from "node:readline";
 import { isatty } from "node:tty";
 import type { StackSummary } from "./summary";
 
-/** Whether to prompt before an irreversible change. Deliberately, no environment variable can replace `--yes`. */
+/** Whether to prompt before an irreversible change. Deliberately, no environment variable turns the prompt off. */
 export function shouldAsk({ platform }: StackSummary, hasYesFlag: boolean): boolean {
     return !hasYesFlag && isatty(0) && platform !== "local";
 }

@@ -4,11 +4,9 @@ import { refuseMissingState } from "./missingState";
 import { isOnPath, useInstalledPulumi } from "./pulumiHome";
 import type { Stack } from "./stack";
 
-/**
- * Sets up PATH and the state backend so that Pulumi can read an existing stack. Installs nothing. A user's own Pulumi
- * program gets no setup: `pulumi` must already be on PATH.
- */
+/** Sets up PATH and the state backend so that Pulumi can read an existing stack. Installs nothing. */
 export function connect(stack: Stack): void {
+    // Users who wrote their own Pulumi program install Pulumi and select the backend themselves.
     if (!stack.isProgram) {
         if (!isOnPath("pulumi")) {
             throw new Error("pulumi is not on PATH; install it: https://www.pulumi.com/docs/install/");

@@ -6,7 +6,7 @@ import { loginArguments, type SshTarget } from "./ssh";
 
 /** The desired state of a machine, according to the stack outputs. */
 export interface DescribedMachine extends SshTarget {
-    /** The machine's name. For a node, this is the name that Kubernetes and etcd use. */
+    /** The machine's Kubernetes Node name. If the machine is not a Node, its name in the stack configuration. */
     readonly name: string;
     /** The machine's name in the stack configuration. Set only if its Kubernetes Node has a different name. */
     readonly machineName?: string;
@@ -37,7 +37,10 @@ export interface Described {
     readonly unfinishedRotation?: Rotation;
     /** The version of external etcd. */
     readonly etcdVersion?: string;
-    /** The objects, labels and taints to check in the cluster. Absent if only the stack outputs were read. */
+    /**
+     * The Kubernetes objects, labels and taints that the cluster should have. Present only if the command loaded the
+     * full Pulumi state.
+     */
     readonly inventory?: Inventory;
 }
 

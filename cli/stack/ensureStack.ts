@@ -74,7 +74,7 @@ async function ensureBuiltInStack(stack: Stack): Promise<void> {
         // it again. This is safe: `stack rm` refuses a stack that has resources.
         if (exists && (await failureOf(folder, "stack", "rm", "--yes", name)) !== undefined) {
             throw new Error(
-                `${saltFile} is missing, and the state of stack ${name} cannot be read without it; restore it from a backup. ${adoptionAdvice(stack)}`,
+                `${saltFile} is missing, and the state of stack ${name} cannot be read without it; restore this file from a backup. ${adoptionAdvice(stack)}`,
             );
         }
         await initStack(stack, readIfPresent(saltFile));
@@ -85,16 +85,13 @@ async function ensureBuiltInStack(stack: Stack): Promise<void> {
     replaceFile(workingStackFile(stack), given + readIfPresent(saltFile));
 }
 
-/**
- * Runs `stack init` with the stack's previous encryption salt, so that encrypted config values stay readable. If `salt`
- * is empty, uses the copy that the last `destroy` saved. If that copy is missing or does not match the passphrase,
- * Pulumi generates a new salt.
- */
+/** Runs `pulumi stack init`. Reuses the previous encryption salt, so that encrypted config values stay readable. */
 async function initStack(stack: Stack, salt: string): Promise<void> {
     const initWith = (text: string): Promise<string | undefined> => {
         replaceFile(workingStackFile(stack), text);
         return failureOf(stack.folder, "stack", "init", stack.name);
     };
+    // Secrets in the config may be left from a destroyed stack, so try that stack's archived encryption salt.
     const archived = salt === "" ? readIfPresent(join(lastArchive(stack), "encryption")) : "";
     if (archived === "" || (await initWith(archived)) !== undefined) {
         const failure = await initWith(salt);
@@ -104,7 +101,7 @@ async function initStack(stack: Stack, salt: string): Promise<void> {
 }
 
 function adoptionAdvice({ folder }: Stack): string {
-    return `If you can no longer decrypt the stack, rename ${folder}; on platform hosts, you can then import the running cluster with npm run adopt (docs/tasks/adopt.md)`;
+    return `If you can no longer decrypt the stack, start over with an empty state by moving ${folder} aside. On platform hosts, you can then import the running cluster with npm run adopt (docs/tasks/adopt.md)`;
 }
 
 function throwIfNotCreated({ name }: Stack, failure: string | undefined): void {

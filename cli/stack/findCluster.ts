@@ -64,14 +64,12 @@ export async function findClusterResources(stack: Stack): Promise<{ cluster: Clu
     return { cluster: parseCluster(outputs, component), resources: all.filter(({ urn }) => urns.has(urn)) };
 }
 
-/**
- * Parses the resources from `pulumi stack export`, except those pending deletion.
- * With `adminOutputs: false`, a HiddenOutputs component holds the admin credentials. This function copies the
- * credentials into the root stack resource's outputs, where callers expect them.
- */
+/** Parses the resources from `pulumi stack export`, except those pending deletion. */
 function resourcesInExport(text: string): ExportedResource[] {
     const { deployment } = parseJson(text) as { deployment?: { resources?: readonly ExportedResource[] } | null };
     const resources = (deployment?.resources ?? []).filter((resource) => resource.delete !== true);
+    // The config setting `adminOutputs: false` moves the admin credentials from the stack outputs to a separate
+    // component. Copy them back, because callers look for them in the stack outputs.
     const hidden = resources.find(({ type }) => type === hiddenOutputsType)?.outputs;
     return resources.map((each) =>
         hidden !== undefined && each.type === stackType ? { ...each, outputs: { ...hidden, ...each.outputs } } : each,
@@ -81,8 +79,7 @@ function resourcesInExport(text: string): ExportedResource[] {
 function clustersIn(resources: readonly ExportedResource[]): Candidate[] {
     const components = resources.filter(({ type }) => type === componentType);
     if (components.length === 0) {
-        // Fall back to the stack outputs. When this project (or a renamed fork) runs as a standalone Pulumi program, it
-        // exports the cluster there and has no KubeadmCluster component.
+        // A cluster that is configured in Pulumi.STACK.yaml has no KubeadmCluster component, so read the stack outputs.
         const outputs = resources.find(({ type }) => type === stackType)?.outputs;
         return outputs?.facts && outputs.sshCommands ? [{ component: undefined, outputs }] : [];
     }

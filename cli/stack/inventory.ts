@@ -21,8 +21,8 @@ export interface Inventory {
 }
 
 /**
- * Lists the Kubernetes objects and node settings that the cluster should have. They are read from the inputs of the
- * components in the Pulumi state, so that this also works for stacks deployed by older versions of pulumi-kubeadm.
+ * Lists the Kubernetes objects and node settings that the cluster should have. Reads resource inputs from the Pulumi
+ * state, so that it also works on stacks of older pulumi-kubeadm versions.
  */
 export function inventoryOf(cluster: Cluster, resources: readonly ExportedResource[]): Inventory {
     const { prefix, facts, nodes } = cluster;
@@ -46,8 +46,8 @@ export function inventoryOf(cluster: Cluster, resources: readonly ExportedResour
             taints: [...(shared.taints ?? []), ...(own.taints ?? [])],
         };
     };
-    // Read the stack's revision number from the `pulumi.Stash` resource that stores it. The copy in the stack outputs
-    // (`facts.serial`) is only a fallback, because it can be stale after an update that skipped some resources.
+    // Read the stack's revision number from the resource that stores it. The copy in the stack outputs is only a
+    // fallback, because it can be stale after an update that skipped some resources.
     const revision = byName("pulumi:index:Stash").get(`${facts.clusterName}-state-revision`)?.inputs?.["input"];
     const hasNodeDns = nodes.length > 1 || (facts.autoscalingPools ?? []).length > 0;
     const firstControlPlane = nodes.find(({ role }) => role === "control-plane")?.name ?? "";
@@ -84,8 +84,8 @@ function releaseObjects(step: string, outputs: object | undefined, isBuiltIn: bo
             ...objectOf(object as Manifest, step),
             path,
             manager: fieldManager,
-            // Report edits as drift only for built-in addons, not for the user's charts and manifests. Never report
-            // edits to Secrets and CRDs, because MetalLB writes its certificate into them at runtime.
+            // Users may edit the objects of their own charts and manifests. Edits to Secrets and CRDs are always
+            // allowed, because MetalLB writes its certificate into such objects at runtime.
             allowsEdits: !isBuiltIn || ["Secret", "CustomResourceDefinition"].includes(object.kind),
         }));
 }

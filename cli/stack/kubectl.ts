@@ -11,9 +11,8 @@ import type { Stack } from "./stack";
 import { pointsAtLoopback, withTunnel } from "./tunnel";
 
 /**
- * Calls `action` with a kubectl binary and the arguments that connect it to the cluster. Prefers the kubeconfig saved
- * in `.state/STACK`. If that is not enough, for example because an SSH tunnel is needed, reads the credentials from
- * Pulumi, which is slower. The callback `beforePulumi` runs just before that read.
+ * Calls `action` with a kubectl binary and the arguments that connect it to the cluster. `beforePulumi` lets the caller
+ * set up Pulumi, and runs only if the credentials must be read from Pulumi.
  */
 export async function withKubectl<T>(
     stack: Stack,
@@ -28,6 +27,8 @@ export async function withKubectl<T>(
         }
         const { platform, kubernetesVersion } = readSummary(stack, "");
         const mayHaveBastion = platform === "aws" || existsSync(join(stack.folder, "proxy-command"));
+        // Use the saved kubeconfig unless it needs an SSH tunnel, because reading the credentials from Pulumi is
+        // slower.
         if (saved !== "" && !(mayHaveBastion && pointsAtLoopback(saved))) {
             return action(findKubectl(kubernetesVersion || software.kubernetes), ["--kubeconfig", file]);
         }

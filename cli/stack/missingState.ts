@@ -24,7 +24,7 @@ function readCheckpoint(stack: Stack): string {
  */
 export function signOfLostState(stack: Stack): string | undefined {
     if (readIfPresent(join(stack.folder, "kubeconfig")) !== "") {
-        return `${stack.folder} has the kubeconfig of a cluster`;
+        return `${stack.folder}/kubeconfig exists from an earlier deployment`;
     }
     const keys = existsSync(lastArchive(stack)) ? "" : readSummary(stack, "").encryptedKeys;
     return keys === "" ? undefined : `Pulumi.${stack.name}.yaml has encrypted values (${keys})`;
@@ -41,13 +41,13 @@ export function refuseMissingState(stack: Stack): void {
     const sign = signOfLostState(stack);
     if (sign !== undefined) {
         throw new Error(
-            `the state of stack ${stack.name} is missing: ${sign}, but ${builtInBackend(stack)} has no state. Nothing was changed. Restore ${stack.folder} from a backup, or log in to the backend that has the stack (docs/tasks/state.md). ${withoutBackup(stack)}`,
+            `the state of stack ${stack.name} is missing: it is not in ${builtInBackend(stack)}. The stack may still have a cluster, because ${sign}. Nothing was changed. Restore ${stack.folder} from a backup, or log in to the backend that has the stack (docs/tasks/state.md). ${withoutBackup(stack)}`,
         );
     }
 }
 
 function withoutBackup(stack: Stack): string {
     return readSummary(stack, "").platform === "hosts"
-        ? "If the state is lost for good, or the stack has no cluster: run npm run pulumi -- stack init, then npm run pulumi -- config set --secret hostsKey < FILE, where FILE is your SSH private key. Set your other secrets again in the same way. If the cluster is still running, import it afterwards with npm run adopt (docs/tasks/adopt.md)"
-        : "If this stack really has no cluster, run npm run pulumi -- stack init, then set the encrypted values again";
+        ? "If there is no state to restore, create an empty one with `npm run pulumi -- stack init`. Then set all secrets again, such as the SSH private key: `npm run pulumi -- config set --secret hostsKey < FILE`. If the cluster is still running, import it with `npm run adopt` (docs/tasks/adopt.md)"
+        : "If this stack really has no cluster, create an empty state with `npm run pulumi -- stack init`. Then set the stack's secret config values again";
 }

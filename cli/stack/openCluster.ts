@@ -35,10 +35,7 @@ export async function openWithInventory(stack: Stack): Promise<OpenCluster> {
     return { cluster, described: { ...describeCluster(cluster, keyFolder), inventory }, keyFolder };
 }
 
-/**
- * Returns the settings that decide which software to download or build. The deployed platform and Kubernetes version
- * take precedence over the stack's config file.
- */
+/** Summarizes the stack's config file, but with the platform and Kubernetes version of the deployed cluster. */
 export function summarizeCluster(stack: Stack, { facts, mirror = "" }: Cluster): StackSummary {
     const ofFile = readSummary(stack, "");
     return {

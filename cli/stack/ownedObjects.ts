@@ -18,9 +18,12 @@ export interface OwnedObject {
     readonly step: string;
     /** The field manager with which the object is applied. */
     readonly manager: "pulumi-kubeadm" | "kubeadm" | typeof fieldManager;
-    /** Whether users and controllers may edit the object. If true, only its existence is checked. */
+    /** If true, the health check does not report edited fields of this object as drift. */
     readonly allowsEdits?: boolean;
-    /** The desired manifest. Health checks require each field to exist in the live object, but ignore the values. */
+    /**
+     * The desired manifest, used to detect fields that were removed from the live object. Changed values are detected
+     * from managedFields instead.
+     */
     readonly manifest: Manifest;
 }
 

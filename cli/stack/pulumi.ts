@@ -7,14 +7,14 @@ import { configuredLogin, hideAgent } from "./sshAgent";
 import type { Stack } from "./stack";
 
 /**
- * The path of a private copy of Pulumi.STACK.yaml, used when the Pulumi state is in `.state/`. Pulumi writes its
- * encryption salt to this copy, which keeps the salt out of git.
+ * The path of a git-ignored copy of Pulumi.STACK.yaml, used when the Pulumi state is in `.state/`. Pulumi writes its
+ * encryption salt to this copy, so the committed file stays unchanged.
  */
 export function workingStackFile({ folder, file }: Stack): string {
     return join(folder, basename(file));
 }
 
-/** The flags that make Pulumi read the stack's configuration. */
+/** The flags that point Pulumi at the git-ignored copy of Pulumi.STACK.yaml, if the state is in `.state/`. */
 export function configFlags(stack: Stack): string[] {
     return usesBuiltInBackend(stack) ? ["--config-file", workingStackFile(stack)] : [];
 }
@@ -30,12 +30,12 @@ function changesMachines([command = "", ...flags]: readonly string[]): boolean {
 
 /** Builds the full argument list for running a `pulumi` subcommand on this stack. */
 export function pulumiArguments(stack: Stack, args: readonly string[]): string[] {
-    // --skip-plugin-pre-install delays each plugin's download until its first use. Otherwise every stack would download
-    // the large AWS plugin, because the AWS SDK is in node_modules.
     const isManaged = stack.isProgram && runsProgram(args[0]);
     const flags = [
         "--stack",
         stack.qualifiedName,
+        // --skip-plugin-pre-install delays each plugin's download until its first use. Otherwise every stack would
+        // download the large AWS plugin, because the AWS SDK is in node_modules.
         ...(isManaged ? ["--skip-plugin-pre-install", ...configFlags(stack)] : []),
     ];
     return ["--cwd", stack.project, ...withFlags(args, flags)];
@@ -73,7 +73,8 @@ export function setProgramEnvironment(stack?: Pick<Stack, "file">): void {
     // Raise Pulumi's parallelism, because one node's script may wait for another node's script, so both must run at
     // once. The default of 4 operations per CPU can be too low.
     process.env["PULUMI_PARALLEL"] ||= "64";
-    // Unset SSH_AUTH_SOCK. Otherwise the keys in the user's SSH agent would be tried along with the stack's own key.
+    // If the stack logs in with its own SSH key, unset SSH_AUTH_SOCK. Otherwise the keys in the user's SSH agent would
+    // be tried too, and each of them counts against sshd's MaxAuthTries.
     if (stack === undefined || configuredLogin(stack) === "key") {
         hideAgent();
     }

@@ -16,7 +16,10 @@ export interface Stack {
     readonly project: string;
     /** The path of Pulumi.STACK.yaml. */
     readonly file: string;
-    /** `.state/STACK`: backups, credentials and, if no backend is selected, the Pulumi state and its passphrase. */
+    /**
+     * The folder `.state/STACK`, which holds backups and credentials. It also holds the Pulumi state and passphrase,
+     * unless the user chose a backend, for example with `pulumi login`.
+     */
     readonly folder: string;
     /**
      * True if the project runs this package's ready-made Pulumi program; the CLI then manages Pulumi and the backend.
@@ -80,14 +83,12 @@ export function makeStackFolder({ folder, isProgram }: Stack): void {
 }
 
 /**
- * Refuses `up` and `destroy` in a user's own Pulumi program, which may contain more than the cluster. Users run
- * `pulumi` directly there.
+ * Throws unless the project runs the Pulumi program that ships with pulumi-kubeadm (`isProgram`). A user's own program
+ * may contain more than the cluster, so its user must run `pulumi` directly.
  */
 export function requireProgram({ isProgram, project }: Stack, command: "up" | "destroy"): void {
     if (!isProgram) {
-        throw new Error(
-            `${project} is your own Pulumi program, which this command does not manage; run pulumi ${command} there`,
-        );
+        throw new Error(`this command does not support your own Pulumi program; run pulumi ${command} in ${project}`);
     }
 }
 
@@ -96,10 +97,7 @@ export function stackNames({ project }: Stack): string[] {
     return readdirSync(project).flatMap((file) => /^Pulumi\.(.+)\.yaml$/.exec(file)?.[1] ?? []);
 }
 
-/**
- * Rewrites commands in a message for a user's own Pulumi project, which lacks this project's npm scripts. For example,
- * `npm start` becomes `pulumi up`.
- */
+/** Adapts a message for a user's own Pulumi project, which lacks our npm scripts: `npm start` becomes `pulumi up`. */
 export function inProjectTerms({ isProgram }: Pick<Stack, "isProgram">, text: string): string {
     return isProgram
         ? text

@@ -15,7 +15,7 @@ export interface StackSummary {
     readonly kubernetesVersion: string;
     /** The value of the config key `mirror`. */
     readonly mirror: string;
-    /** The stack file's values by key, not validated. */
+    /** The unvalidated `config` section of Pulumi.STACK.yaml. Keys have no project prefix. */
     readonly values: Readonly<Record<string, unknown>>;
     readonly resources: number;
     readonly protectedResources: string;

@@ -25,8 +25,8 @@ export function corednsPatch(
     return { [file]: yamlDocument({ spec: { template: { spec } } }) };
 }
 
-// Spreads the CoreDNS pods across nodes. `minDomains` keeps the second pod Pending until a second node exists.
-// `matchLabelKeys` keeps old pods from blocking a rollout.
+// Spreads the CoreDNS pods across nodes. A new cluster has one node at first, so `minDomains` makes the second pod
+// wait for another node. `matchLabelKeys` keeps old pods from blocking new ones in a rollout.
 const onDifferentNodes = {
     topologyKey: "kubernetes.io/hostname",
     maxSkew: 1,

@@ -68,13 +68,14 @@ const clusterRoleBinding = {
     subjects: [{ kind: "ServiceAccount", name: "flannel", namespace }],
 };
 
-// flannel's ConfigMap. It selects iptables even if kube-proxy uses nftables, because only in iptables mode does flannel
-// restore its rules (within 5 s) after a firewall reload has flushed them.
+// flannel's ConfigMap.
 function configMap({ podSubnet }: FlannelArgs): Record<string, unknown> {
     const ipv6 = ipv6Part(podSubnet);
     const network = {
         Network: ipv4Part(podSubnet),
         ...(ipv6 === undefined ? {} : { EnableIPv6: true, IPv6Network: ipv6 }),
+        // Use iptables even if kube-proxy uses nftables. In nftables mode, flannel does not restore its rules after a
+        // firewall reload flushes them.
         EnableNFTables: false,
         Backend: { Type: "vxlan" },
     };
@@ -143,8 +144,8 @@ function podSpec(): Record<string, unknown> {
                     // interface, which may not be on the nodes' network.
                     "--iface=$(NODE_ADDRESS)",
                 ],
-                // Makes a DaemonSet rollout wait until flannel has set up the network. No readiness probe is needed,
-                // because /readyz never fails after its first success.
+                // Makes a rollout wait until flannel has set up the network. Checking at startup is enough, because
+                // /readyz never fails after its first success.
                 startupProbe: { httpGet: { ...health, path: "/readyz" }, periodSeconds: 1, failureThreshold: 600 },
                 env: [
                     { name: "NODE_ADDRESS", valueFrom: { fieldRef: { fieldPath: "status.hostIP" } } },

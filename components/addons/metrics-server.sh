@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Deploys metrics-server, registers its APIService, or removes both, depending on $DO.
+# Deploys metrics-server (DO=start), registers its APIService (DO=serve), or removes both (DO=remove).
 # If another installation already serves the metrics API, the script ignores $DO and removes our metrics-server.
 : "${DO:?}" "${MANIFEST:?}" "${API:?}" "${SERVICE:?}"
 
@@ -37,8 +37,8 @@ remove() {
   kubectl delete --ignore-not-found --wait=false --filename - >/dev/null <<<"$1"
 }
 
-# Whether a metrics-server pod is ready. The APIService must wait for one, because an unavailable APIService blocks the
-# deletion of namespaces. Also succeeds if no node is Ready, since there is then no pod to wait for.
+# Succeeds if a metrics-server pod is ready, or if no node is Ready to run one.
+# The metrics APIService is registered only afterwards, because an unavailable APIService blocks namespace deletion.
 has_metrics() {
   local pods
   has_ready_node || return 0

@@ -16,7 +16,10 @@ const port = 10250;
 export const metricsService = `${namespace}/${name}`;
 
 export interface MetricsServerManifestArgs {
-    /** Whether the pods must start before a cloud controller manager has initialized the nodes. @default false */
+    /**
+     * If true, the pods tolerate the `uninitialized` taint that nodes have with an external cloud provider.
+     * @default false
+     */
     readonly hasExternalCloudProvider?: boolean;
     /** Whether the cluster's CA has signed the serving certificate of every kubelet. */
     readonly verifiesKubelets: boolean;

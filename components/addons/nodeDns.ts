@@ -28,11 +28,11 @@ const onEachNode = {
     containers: [
         {
             name: "coredns",
-            // Request less CPU than kubeadm's pods, because this pod serves only one node. It needs the same memory,
-            // because it still caches all Services.
+            // Request less CPU than kubeadm's CoreDNS pods, because this pod serves only one node.
+            // Do not lower the memory request too: every CoreDNS pod caches all Services.
             resources: { requests: { cpu: "25m" } },
-            // Probe often, so that the pod becomes ready quickly. Allow many failures, because while the pod is
-            // unready, the node's DNS queries go to other nodes, which may be down.
+            // Become ready quickly and unready slowly. While this pod is unready, its node depends on other nodes
+            // for DNS.
             readinessProbe: { periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 6 },
         },
     ],

@@ -16,8 +16,10 @@ export interface PodNetwork {
     /** The resources that must exist before nodes join. */
     readonly beforeNodes: readonly pulumi.Resource[];
     /**
-     * Declares the pod network resources that are not in `beforeNodes`. In an existing cluster they depend on
-     * `members`, so Pulumi updates all nodes first. Returns the pod network's `Addon`s, including any in `beforeNodes`.
+     * Declares the second stage of the pod network, after the nodes have been declared.
+     *
+     * @param members - the resources that wait for each node to be Ready
+     * @returns the flannel and NetworkPolicy addons; empty with any other CNI
      */
     afterNodes(members: readonly pulumi.Resource[]): Addon[];
 }

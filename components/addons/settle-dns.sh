@@ -63,8 +63,8 @@ dns_is_ready() {
 # reach the API server without them.
 explain_dns() {
   local seen=$LAST_SEEN broken
-  # If the scheduler has marked the pods as unschedulable, print a warning and succeed. Every other case fails below,
-  # including pods that no scheduler has processed.
+  # If no CoreDNS pod can be scheduled, warn instead of failing. Each line of $seen contains "POD on NODE: MESSAGE".
+  # An unschedulable pod has an empty NODE and a MESSAGE such as "0/3 nodes are available".
   if [[ $seen == *" on : "[0-9]* && $seen != *" on "[a-z0-9]* ]]; then
     echo "$NODE: DNS is unavailable, because the CoreDNS pods cannot be scheduled: ${seen%%$'\n'*}"
     return

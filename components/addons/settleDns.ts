@@ -17,7 +17,7 @@ const script = new Script(
 export interface DnsArgs {
     readonly admin: Machine;
     readonly adminKubeconfig: pulumi.Output<string>;
-    /** Whether the cluster is configured with a single node. Larger clusters get an extra CoreDNS DaemonSet. */
+    /** Whether the cluster has a single node. Such a cluster needs no CoreDNS DaemonSet. */
     readonly hasOneNode: boolean;
     /** settle-dns.sh runs again whenever the ID of one of these resources changes. */
     readonly follows: readonly pulumi.CustomResource[];
@@ -26,8 +26,7 @@ export interface DnsArgs {
 }
 
 /**
- * Finishes setting up DNS, and waits until CoreDNS and all new or updated addons have a ready pod. A CoreDNS DaemonSet
- * is added alongside kubeadm's Deployment, so that each node can answer its own DNS queries.
+ * Deploys a CoreDNS pod to each node, then waits until CoreDNS and every changed addon have a ready pod.
  * Runs after all node changes, because an addon may be down until the last node is updated.
  */
 export function settleDns(

@@ -13,8 +13,8 @@ export interface TraefikFlagArgs {
 }
 
 /**
- * Traefik's container ports. HTTP and HTTPS use 80 and 443, because Traefik accepts a Gateway listener only if an entry
- * point has the same port.
+ * Traefik's container ports. Gateways normally listen on 80 and 443, and Traefik rejects a Gateway listener unless
+ * the container listens on the same port.
  */
 export const entryPoints = { web: ingressPorts.http, websecure: ingressPorts.https, traefik: 8080 } as const;
 /** How long a terminating pod waits for in-flight requests after `drainSeconds` have passed. */

@@ -71,7 +71,7 @@ export function metallbRelease(addresses: readonly string[], usesControlPlanes: 
         // ones.
         retainedKinds: ["IPAddressPool"],
         overrides: [
-            // Omit the placeholder caBundle. MetalLB overwrites it, which would look like a manual edit.
+            // Omit the placeholder caBundle. MetalLB overwrites it, which would be reported as drift.
             set(
                 crdKind,
                 "bgppeers.metallb.io",

@@ -4,15 +4,13 @@ import { type ClusterFacts, knownNodes } from "./clusterFacts";
 import { keyVersionOf } from "./encryption";
 import { machineChanges, replacedNodes } from "./replacements";
 
-/**
- * Returns the adoption status to save in the stack output `facts`. Adoption means that this stack takes over an
- * existing cluster (ADR 36). The status is kept even if the user later removes the config key `adoption`.
- */
+/** Returns what to save in the stack outputs about adopting (taking over) an existing cluster; see ADR 36. */
 export function adoptionFacts(
     wanted: ClusterConfig["adoption"],
     before: ClusterFacts | undefined,
     machines: ClusterFacts["machines"] = {},
 ): Pick<ClusterFacts, "adoption" | "adopted" | "conversions"> {
+    // Keep the saved value ("observe" or "manage") if the user has removed the config key `adoption`.
     const adoption = wanted ?? before?.adoption;
     if (adoption === undefined) {
         return {};
@@ -25,48 +23,48 @@ export function adoptionFacts(
     };
 }
 
-/**
- * Validates the config key `adoption`.
- *
- * `hasClaims` is true if this stack already manages some of the machines. Switching to `adoption: observe` is then
- * refused, because Pulumi would stop managing those machines and wipe them.
- */
+/** Validates the config key `adoption`. */
 export function adoptionProblems(
     wanted: ClusterConfig["adoption"],
     before: ClusterFacts | undefined,
     after: ClusterFacts,
     { hasClaims, isInitialized }: Readonly<Record<"hasClaims" | "isInitialized", boolean>>,
 ): string[] {
+    // A claim marks a machine as owned by this stack. Even an interrupted update can leave claims.
     const isManaged = hasClaims || (before !== undefined && before.adoption !== "observe");
     if (before?.adoption === undefined && wanted !== undefined && isManaged) {
         return ["adoption: this stack created the cluster, so there is nothing to adopt; remove this config key"];
     }
+    // Going back to "observe" would delete the machines' Pulumi resources, and deleting those wipes the machines.
     if (wanted === "observe" && isManaged) {
         return [
-            'adoption: cannot go back to "observe"; set it to "manage", or detach the cluster with npm stop -- --keep-cluster',
+            'adoption: cannot go back to "observe", because this stack already manages the machines; set adoption to "manage", or run `npm stop -- --keep-cluster` to remove the stack and leave the cluster running',
         ];
     }
     if (before === undefined) {
         return wanted === "manage"
-            ? ["adoption: this stack has no cluster yet; select the right stack, or use `adoption: observe` first"]
+            ? ['adoption: "manage" needs an earlier update with "observe"; run that first, or select the right stack']
             : [];
     }
     if (before.adoption !== "observe") {
         return [];
     }
     if (wanted === undefined) {
-        return ['adoption: this config key is missing; set it to "observe" or "manage" until the adoption is done'];
+        return [
+            'adoption: this config key is missing, but the adoption is unfinished; set it to "observe" to leave ' +
+                'the nodes unchanged, or to "manage" to finish the adoption',
+        ];
     }
     const changes = [
-        // Refuse machine changes until adoption is complete. The exception: once `adoption: manage` has started
-        // (`isInitialized`), nodes may be replaced, so that a broken machine cannot block the rest of the adoption.
+        // Machines and keys must not change until adoption has completed. The exception: a machine may be replaced
+        // after the takeover has started, because a broken machine would otherwise block it forever.
         ...machineChanges(before, after, isInitialized ? replacedNodes(before, after) : []),
         ...(keyVersionOf(before) === keyVersionOf(after) ? [] : ["a new encryptionKeyVersion"]),
         ...(after.rotation === undefined ? [] : ["a rotation"]),
     ];
     return changes.map(
         (change) =>
-            `adoption: ${change} must wait until an update with "adoption: manage" has completed; if the running cluster already has this change, detach the cluster with npm stop -- --keep-cluster and adopt it again`,
+            `adoption: ${change} must wait until an update with "adoption: manage" has completed; if the cluster already has this change, run \`npm stop -- --keep-cluster\` and adopt the cluster again`,
     );
 }
 
@@ -89,7 +87,9 @@ export function adoptionEffects(before: ClusterFacts, after: ClusterFacts): Effe
     });
     const own = knownNodes(before).filter((name) => !(name in conversions));
     const claimed = {
-        text: "this stack now owns the machine, and resets it when the node is removed or the stack is destroyed",
+        text:
+            "this stack now owns the machine, and will wipe its Kubernetes installation " +
+            "when the node is removed or the stack is destroyed",
         irreversible: true,
     };
     return [

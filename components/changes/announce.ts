@@ -15,7 +15,7 @@ export async function announceEffects(effects: readonly Effect[], component?: Co
     }
 }
 
-/** Logs a warning. `npm run review` shows it too, but ignores it when checking that an approved plan is unchanged. */
+/** Logs a warning. A new or changed warning does not invalidate a review saved with `npm run review`. */
 export async function advise(line: string, component?: Component): Promise<void> {
     await announce({ advice: line }, "warn", line, component);
 }

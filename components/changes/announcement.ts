@@ -24,10 +24,7 @@ export function encodeAnnouncement(announcement: Announcement): string {
     return prefix + JSON.stringify(announcement);
 }
 
-/**
- * Extracts the announcements from a preview's diagnostics. Throws on invalid JSON, so that no warning is silently
- * dropped.
- */
+/** Parses the log messages that `encodeAnnouncement` wrote. Throws on a damaged message instead of skipping it. */
 export function announcementsIn(diagnostics: readonly { readonly message: string }[]): Announcement[] {
     return diagnostics
         .filter(({ message }) => message.startsWith(prefix))

@@ -110,8 +110,8 @@ function onRemainingNodes(before: ClusterFacts, after: ClusterFacts, change: Cha
 }
 
 /**
- * How restarting the API servers affects clients. If this `pulumi up` keeps at least two existing control planes, one
- * serves requests while another restarts, so clients see only a pause. Otherwise there is an outage.
+ * How restarting the API servers affects clients. With two or more control planes, requests may pause for a few seconds
+ * until another API server takes over. With only one, the API is down.
  */
 function apiServerRestart(before: ClusterFacts, after: ClusterFacts): Pick<Impact, "api"> {
     return { api: staying(before.controlPlaneNodes, after.controlPlaneNodes).length > 1 ? "pause" : "outage" };
@@ -132,7 +132,7 @@ function removals(before: ClusterFacts, after: ClusterFacts): Effect[] {
 /** The effect of changing one config key. The preview shows `key` as the reason for the effect. */
 interface ChangeEffect extends SettingEffect, Pick<Impact, "drains" | "irreversible"> {
     readonly key: string;
-    /** The effect on an external etcd member. */
+    /** Describes what the change does to an external etcd member. */
     readonly member?: string;
 }
 

@@ -34,7 +34,7 @@ const settingKeys = namesWith(keys, "setting");
 /** Configuration keys that cannot change after the cluster is created. */
 const fixedKeys = namesWith(clusterKeys, "fixed");
 
-/** What the stack remembers about the machines that were replaced through the `replace` list. */
+/** The fields of the stack output `facts` that are compared between updates to find the machines to replace. */
 export interface Replacements extends Pick<PlatformFacts, "machines" | "sizes"> {
     /** The value of the config key `replace` in the last completed `pulumi up`. */
     readonly replace: readonly string[];
@@ -64,15 +64,15 @@ export interface ClusterFacts
     /** The latest key rotation; absent if none was ever started. */
     readonly rotation?: CountedRotation;
     /**
-     * Set only if this stack took over an existing cluster. `observe` leaves the nodes unmanaged; `manage` manages
-     * them.
+     * Set only if this stack adopted an existing cluster. With `observe`, `pulumi up` does not change the nodes. With
+     * `manage`, it updates them like nodes that it created.
      */
     readonly adoption?: "observe" | "manage";
     /** The machines that were already part of the cluster when it was adopted. */
     readonly adopted?: readonly string[];
     /**
-     * The nodes that get a new kubelet and containerd when `adoption` changes from `observe` to `manage`. Each value
-     * says whether the node needs a drain or only a restart. Set only with `adoption: observe`.
+     * For each node, whether `adoption: manage` needs a drain or only a restart to replace kubelet and containerd.
+     * Omits nodes that need neither. Set only with `adoption: observe`.
      */
     readonly conversions?: Readonly<Record<string, "drain" | "restart">>;
     /**
@@ -98,11 +98,11 @@ export interface ClusterFacts
     readonly settings: Pick<ClusterConfig, SettingKey>;
     /** The HTTP proxy, without its credentials. */
     readonly httpProxy?: HttpProxy;
-    /** For each node, the date on which `pulumi up` last triggered the renewal of its certificates. */
+    /** The date of the last certificate renewal that `pulumi up` triggered, by node name. */
     readonly renewals: Readonly<Record<string, string>>;
     /**
-     * When the workers' kubelet serving certificates were last issued together. This date determines the next renewal
-     * for all workers, even those that joined later. Absent if there are no workers.
+     * The issue date of the workers' kubelet serving certificates. All workers are renewed on this one schedule, even
+     * those that joined later. Absent if there are no workers.
      */
     readonly workerCertificatesIssued?: string;
     /** For each node, the identity of its machine and the time at which `pulumi up` allowed it to join. */
@@ -116,9 +116,12 @@ export interface ClusterFacts
     readonly poolContainerds: Readonly<Record<string, string>>;
     /** The most recent restore from an etcd snapshot. */
     readonly restore: Restore;
-    /** Names of the auto scaling pools, whose machines join without SSH. */
+    /** Names of the autoscaling pools. Their machines join the cluster by themselves, without SSH. */
     readonly autoscalingPools: readonly string[];
-    /** On platform `local`: the host part of the IP address of each node in `workerPools` (40 for 172.30.0.40). */
+    /**
+     * With `platform: local`, the host part of each `workerPools` node's IP address, by node name. For example, 40
+     * means 172.30.0.40 in the subnet 172.30.0.0/24.
+     */
     readonly hosts: MachineRecords["hosts"];
 }
 
@@ -201,7 +204,7 @@ export function knownNodes({ controlPlaneNodes, workerNodes }: ClusterFacts): st
     return [...controlPlaneNodes, ...workerNodes];
 }
 
-/** The string fields that the stack output `facts` contains in every version of pulumi-kubeadm. */
+/** Every version of pulumi-kubeadm saves these fields as strings, so a stack output without them is invalid. */
 const requiredStringFields: readonly (keyof ClusterFacts)[] = [
     "platform",
     "clusterName",

@@ -6,7 +6,8 @@ import type { ClusterFacts } from "./clusterFacts";
 
 /**
  * Config keys that `configDigest` does not hash, because they control an operation instead of describing the cluster.
- * `replace` and `restoreFrom` still affect the hash indirectly, through the arguments `generations` and `restore`.
+ * `replace` and `restoreFrom` still affect the hash indirectly: it covers how often each machine was replaced, and
+ * which etcd snapshot was last restored.
  */
 const ignored: readonly string[] = [
     "replace",

@@ -13,9 +13,9 @@ export type DiskFate = "deleted" | "reused" | "released";
 
 const podData: Readonly<Record<DiskFate, string>> = {
     deleted: "local PersistentVolumes, hostPath and emptyDir volumes, and everything else on the machine's disks",
-    reused: "emptyDir volumes and pod logs; local PersistentVolumes and hostPath volumes stay on the machine",
+    reused: "emptyDir volumes and pod logs, but not local PersistentVolumes or hostPath volumes, which stay on the machine",
     released:
-        "emptyDir volumes and pod logs; local PersistentVolumes and hostPath volumes are left behind on the old machine",
+        "emptyDir volumes and pod logs, but not local PersistentVolumes or hostPath volumes, which are left behind on the old machine",
 };
 
 /** Describes the data that is lost when a machine is removed or replaced. */

@@ -20,9 +20,7 @@ export function leavingNodes(before: ClusterFacts, after: ClusterFacts): string[
         : knownNodes(before).filter((name) => replaced.includes(name) || !remaining.includes(name));
 }
 
-/**
- * The destructive changes that can be detected without querying the cluster: emptied pools and removed etcd members.
- */
+/** Finds the worker pools and etcd members that the new configuration deletes. Does not query the cluster. */
 export function configuredDeletions(before: ClusterFacts, after: ClusterFacts): Deletion[] {
     const [members, remaining] = [etcdMembers(before), etcdMembers(after)];
     const shrinks = `etcd would shrink from ${members.length} members to ${remaining.length}`;
@@ -41,8 +39,8 @@ function workerPools({ workerNodes, autoscalingPools }: ClusterFacts): string[] 
 }
 
 /**
- * Splits the entries of the config key `confirmDeletion` into `used` and `valid`. Each entry allows a deletion only
- * once, so it is no longer valid after a `pulumi up` has used it.
+ * Each entry of the config key `confirmDeletion` allows one deletion. Splits the entries into those that an earlier
+ * `pulumi up` has consumed (`used`) and those that are still available (`valid`).
  */
 export function splitConfirmations(
     listed: readonly string[],
@@ -65,6 +63,6 @@ export function unconfirmed(
         .map(
             ({ name, description }) =>
                 `${key}: ${description}; if this is intended, add ${name} to confirmDeletion` +
-                (used.includes(name) ? " once more, because an earlier update has used up the existing entry" : ""),
+                (used.includes(name) ? " once more, as a duplicate entry, because each entry works only once" : ""),
         );
 }

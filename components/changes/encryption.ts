@@ -16,15 +16,15 @@ export function encryptionRules(before: ClusterFacts, after: ClusterFacts): stri
 function whyUnreadable(before: ClusterFacts, after: ClusterFacts): string | undefined {
     const from = keyVersionOf(before);
     if (keyVersionOf(after) < from) {
-        return `Secrets are encrypted with a newer key version; set encryptionKeyVersion to ${from} or more, even with hardened: false`;
+        return `Secrets are encrypted with key version ${from}; set encryptionKeyVersion to ${from} or more (the default is 1 with hardened: true, otherwise 0)`;
     }
     if (from === 0 && "encryption-provider-config" in before.settings.apiServerExtraArgs) {
-        return "Secrets are encrypted with the keys of your encryption-provider-config; keep that flag in apiServerExtraArgs, or first decrypt the Secrets and remove the flag in a separate pulumi up";
+        return "Secrets are encrypted with the keys of your encryption-provider-config flag; keep the flag in apiServerExtraArgs, or decrypt the Secrets and remove the flag before you change encryptionKeyVersion in a second update";
     }
     const gone = before.controlPlaneNodes.filter((name) => !after.controlPlaneNodes.includes(name));
     return gone.length === 0
         ? undefined
-        : `control planes that are being removed (${gone.join(", ")}) would serve requests without the new key; remove them first, and change the key in a second update`;
+        : `control planes that are being removed (${gone.join(", ")}) would lack the new encryption key and fail to read Secrets; remove them first, and change the key in a second update`;
 }
 
 /** Describes to the user what a change of `encryptionKeyVersion` will do. Empty if the version is unchanged. */

@@ -12,13 +12,10 @@ export interface SavedKeys extends KeyPlan {
     readonly fingerprints: Fingerprints;
 }
 
-/**
- * Decides which versions of the cluster's keys this `pulumi up` uses. Each key rotation creates a new version. Without
- * the `rotation` setting, the cluster uses the version from its last finished rotation.
- * The settings `pki` and `keyAlgorithm` apply only when a version is created, so removing them later changes nothing.
- */
+/** Decides which versions of the cluster's keys this `pulumi up` uses. Each key rotation creates a new version. */
 export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved: KeyPlan): KeyPlan {
     const { to: { count, ...from } = { ...neverRotated, count: 0 } } = saved.record ?? {};
+    // Without the config key `rotation`, use the keys of the last finished rotation, or else the original keys.
     const wanted = rotation ?? { version: finishedVersion(from), phase: "finish" };
     const algorithm = keyAlgorithm ?? (saved.sources.get(wanted.version - 1) ?? defaultSource).algorithm;
     const changed = {
@@ -29,14 +26,15 @@ export function planKeys({ pki = {}, keyAlgorithm, rotation }: KeyConfig, saved:
         to: { ...wanted, count: count + 1 },
     };
     return {
+        // `pki` and `keyAlgorithm` apply only to a new key version. An existing version keeps its saved settings.
         sources: new Map([[wanted.version, { algorithm, given: pki }], ...saved.sources]),
         record: positionOf(wanted) === positionOf(from) ? saved.record : changed,
     };
 }
 
 /**
- * Validates the settings `pki` and `keyAlgorithm`. If this update uses existing keys, both settings must match them. If
- * it creates keys (for a new cluster or a rotation), `pki` must hold no old keys and only currently valid certificates.
+ * Validates the config keys `pki` and `keyAlgorithm`. They may change only when new keys are created, for a new cluster
+ * or a rotation. `pki` must then contain no previously used key and no certificate outside its validity period.
  */
 export function keySourceRules(config: KeyConfig, saved: SavedKeys, { record }: KeyPlan, now: Date): string[] {
     const { version } = record?.to ?? neverRotated;
@@ -47,7 +45,8 @@ export function keySourceRules(config: KeyConfig, saved: SavedKeys, { record }: 
     const { pki = {}, keyAlgorithm = source.algorithm } = config;
     const kept = new Map<string, unknown>(Object.entries(source.given));
     const advice =
-        'remove the setting, or change it when you start a key rotation (docs/tasks/keys.md, "Rotate all keys")';
+        "revert or remove the setting; it can change only at the start of a key rotation " +
+        '(docs/tasks/keys.md, "Rotate all keys")';
     return [
         ...Object.entries(pki)
             .filter(([field, value]) => !isDeepStrictEqual(value, kept.get(field)))
@@ -65,7 +64,7 @@ function newKeyRules({ pki = {} }: KeyConfig, saved: SavedKeys, version: number,
     );
     if (isReused || (version > 1 && pki.encryptionKeys !== undefined)) {
         return [
-            "pki: contains keys that this rotation replaces; supply only new keys and omit pki.encryptionKeys, or remove pki to have new keys generated",
+            "pki: contains keys that this rotation replaces; remove encryptionKeys and all keys already in use from pki. New keys are then generated",
         ];
     }
     return Object.values(authorities).flatMap(({ field }) => {

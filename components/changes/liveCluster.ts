@@ -7,15 +7,21 @@ import type { Storage, VolumeSpec } from "./localVolumes";
 const readCluster = new Script("components/cluster/read-cluster.sh", "kubectl-once.sh");
 
 /**
- * The possible results of contacting the API server from a machine. If machines disagree, the earliest in this list
- * wins. `foreign`: the API server does not use this cluster's CA. `unreachable`: no machine answered on SSH.
+ * The possible results of contacting the API server through a machine, from most to least conclusive:
+ * - `live`: the API server answered.
+ * - `foreign`: an API server answered, but it does not use this cluster's CA.
+ * - `down`: SSH worked, but the API server did not answer.
+ * - `unreachable`: SSH failed.
  */
 const verdicts = ["live", "foreign", "down", "unreachable"] as const;
 
 /** The data read from the running cluster before an update. */
 export interface LiveCluster extends Storage {
     readonly api: (typeof verdicts)[number];
-    /** Identifies the Pulumi state that last changed the cluster. Read from the ConfigMap `pulumi-kubeadm-state`. */
+    /**
+     * The data of the ConfigMap `pulumi-kubeadm-state`, such as `stack-id` and `serial` (a revision number). Used to
+     * detect a Pulumi state that is outdated or belongs to another cluster.
+     */
     readonly record: Readonly<Record<string, string>> | undefined;
     /** The response body for each of `LiveClusterArgs.paths`, in the same order; absent if no path was read. */
     readonly bodies?: readonly (string | undefined)[];

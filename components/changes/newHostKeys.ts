@@ -61,7 +61,8 @@ async function hasClusterClaim(
         throwAll("this change", [`${problem}; fix the hostKey value, or try again when the machine is up`]);
     }
     await advise(
-        `${problem}; pulumi up checks again, and replaces the node only if the machine was reinstalled`,
+        `${problem}; pulumi up will connect again to check whether the machine was reinstalled, ` +
+            "and will replace the node only if it was",
         opts.parent,
     );
     return identities?.[name] !== undefined;

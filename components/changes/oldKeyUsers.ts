@@ -15,7 +15,7 @@ export async function rotationWarnings(
 ): Promise<string[]> {
     if (phase === "trust") {
         return [
-            "rotation: Pulumi's Kubernetes provider replaces all its resources when the CA in its kubeconfig changes; first set clusterIdentifier on every provider that connects to this cluster (docs/tasks/keys.md)",
+            "rotation: this update changes the CA in the kubeconfig, which makes Pulumi's Kubernetes provider replace all its resources; to prevent that, first set clusterIdentifier on every provider for this cluster (docs/tasks/keys.md)",
         ];
     }
     const values = { NODE: "the cluster", KUBECONFIG_TEXT: kubeconfig };
@@ -23,8 +23,8 @@ export async function rotationWarnings(
 }
 
 /**
- * Warns about pods and token Secrets that may still use the old keys, because they are older than the current CA
- * bundle. `output` is the stdout of read-key-users.sh.
+ * Warns about pods and token Secrets created before the current CA bundle, because they may still use the old keys.
+ * `output` is the stdout of read-key-users.sh.
  */
 export function oldKeyUsers(phase: "sign" | "finish", output: string): string[] {
     const published = /^published (\S+)$/m.exec(output)?.[1];

@@ -15,7 +15,7 @@ const advice =
 export function ownershipProblems(state: State, { api, record }: Pick<LiveCluster, "api" | "record">): string[] {
     if (api === "foreign") {
         return [
-            "state: the running cluster has a different CA than this Pulumi state; use the Pulumi state that created the cluster",
+            "state: the running cluster has a different CA than the one in this Pulumi state; use the Pulumi state that created the cluster",
         ];
     }
     if (record === undefined) {
@@ -24,21 +24,23 @@ export function ownershipProblems(state: State, { api, record }: Pick<LiveCluste
     const { "stack-id": stackId = "none", format = "0", serial = "0", digest } = record;
     if (Number(format) > stateFormat) {
         return [
-            `state: the cluster was updated with state format ${format}, but this release of pulumi-kubeadm supports up to ${stateFormat}; ` +
-                "use the newer pulumi-kubeadm release, with the Pulumi state that it wrote",
+            `state: a newer pulumi-kubeadm release updated the cluster with state format ${format}, but this release supports up to ${stateFormat}; ` +
+                "use the newer release and the latest copy of the Pulumi state",
         ];
     }
     if (Number(serial) > state.serial) {
         return [
-            `state: this Pulumi state is outdated: its serial (revision number) is ${state.serial}, but the cluster has ${serial}; ${advice}`,
+            `state: this Pulumi state is outdated: its serial (revision number) is ${state.serial}, but the cluster has recorded serial ${serial}; ${advice}`,
         ];
     }
     if (stackId !== state.stackId) {
-        return [`state: the cluster belongs to stack id ${stackId}, not to ${state.stackId}; ${advice}`];
+        return [
+            `state: another Pulumi stack manages this cluster: the ConfigMap pulumi-kubeadm-state has stack-id ${stackId}, but this stack's ID is ${state.stackId}; ${advice}`,
+        ];
     }
     if (Number(serial) === state.serial && digest !== state.digest) {
         return [
-            `state: the cluster was updated from another copy of this Pulumi state (both copies have serial number ${serial}, but their configurations differ); ${advice}`,
+            `state: the cluster was updated from another copy of this Pulumi state (the cluster and this copy record different configurations for revision ${serial}); ${advice}`,
         ];
     }
     const others = Object.keys(state.keys).filter((name) => name in record && record[name] !== state.keys[name]);

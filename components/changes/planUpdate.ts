@@ -55,8 +55,8 @@ export async function planUpdate(
         if (after.adoption === undefined) {
             return { ...change, approval: firstApproval };
         }
-        // Another stack may have managed this cluster before. Lock that stack out by incrementing `serial`, a revision
-        // counter stored in the cluster: `pulumi up` refuses to run in a stack whose serial is lower.
+        // Lock out any stack that managed this cluster before, by raising the cluster's `serial` (revision number).
+        // That stack's own serial is then lower than the cluster's, so its updates are refused as outdated.
         const { serial, conversions } = await verifyAdoption(config, after, given, opts);
         return { ...change, after: { ...after, conversions }, approval: { ...firstApproval, serial: serial + 1 } };
     }

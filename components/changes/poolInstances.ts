@@ -8,12 +8,12 @@ export function instancesOf(pools: readonly string[]): string[] {
     return pools.length === 0 ? [] : [prefix + pools.join(", ")];
 }
 
-/** The autoscaling pools that an effect applies to. */
+/** Extracts the pool names from a line of the preview: "instances of gpu, spot" yields ["gpu", "spot"]. */
 export function affectedPools({ nodes }: Effect): string[] {
     return nodes.filter((text) => text.startsWith(prefix)).flatMap((text) => text.slice(prefix.length).split(", "));
 }
 
-/** Describes the replacement of all instances of these autoscaling pools. */
+/** Returns the preview line saying that AWS replaces all instances of the autoscaling `pools`. */
 export function instanceRefresh(pools: readonly string[], cause: string, text = instanceRefreshText): Effect[] {
     return effectOn(instancesOf(pools), { text, ...dataLoss("worker", "deleted") }, cause);
 }

@@ -22,7 +22,7 @@ export function kubeletFlagEffects(before: ClusterFacts, after: ClusterFacts): E
         ...effectOn(controlPlanes, `${restarts.kubelet.controlPlane}, one node at a time`, key),
         ...effectOn(workers, restarts.kubelet.worker, key),
         ...registrationFlags.flatMap((flag) =>
-            effectOn(changing(flag), `changing ${flag} takes effect only when the machine is replaced`, key),
+            effectOn(changing(flag), `changing ${flag} has no effect until you replace the machine`, key),
         ),
     ];
 }
@@ -32,7 +32,7 @@ export function changesKubeletFlags(before: ClusterFacts, after: ClusterFacts, n
     return !isDeepStrictEqual(before.kubeletFlags?.[name], after.kubeletFlags?.[name]);
 }
 
-/** Refuses to change the cloud provider of a running node. */
+/** Returns an error message if the kubelet flag `--cloud-provider` would change on a running node. */
 export function cloudProviderRules(before: ClusterFacts, after: ClusterFacts): string[] {
     const of = ({ kubeletFlags }: ClusterFacts, name: string): string => cloudProviderOf(kubeletFlags?.[name]);
     const nodes = keptNodes(before, after).filter((name) => of(before, name) !== of(after, name));
@@ -63,7 +63,7 @@ export function renamingRules(before: ClusterFacts, after: ClusterFacts): string
         return owner === machine || isRestored(before, after)
             ? []
             : [
-                  `nodes: ${machine}: name: ${name} still belongs to ${owner}; remove that node first, and reuse its name in a second update`,
+                  `nodes: ${machine}: the name ${name} still belongs to ${owner}; remove that node first, and reuse its name in a second update`,
               ];
     });
 }

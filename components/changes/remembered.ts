@@ -16,14 +16,12 @@ export interface LastOutputs {
     readonly certificatesEnd?: Readonly<Record<string, string>>;
 }
 
-/**
- * Computes the fields of `ClusterFacts` that depend on the previous `pulumi up`. `checksum` is the SHA-256 of the
- * snapshot to restore.
- */
+/** Computes the fields of `ClusterFacts` that depend on the previous `pulumi up`. */
 export function carryOverFacts(
     config: ClusterConfig,
     before: ClusterFacts | undefined,
     { certificatesEnd = {} }: LastOutputs,
+    // The SHA-256 of the etcd snapshot, if this update restores one.
     { checksum }: { readonly checksum: string },
 ): CarriedOverFacts {
     const today = new Date().toISOString().slice(0, "2026-11-21".length);
@@ -37,8 +35,8 @@ export function carryOverFacts(
         ...(workers.length === 0
             ? {}
             : { workerCertificatesIssued: issueDate(before?.workerCertificatesIssued, { today, days }) }),
-        // Ignore the config key `replace` (the machines to recreate) until the first `pulumi up` has completed. In a
-        // half-built cluster, one of those machines might hold the only copy of the etcd data.
+        // Raising a machine's generation replaces the machine. Raise none until the first `pulumi up` has completed,
+        // because etcd may still have only one member, and replacing that member would delete the cluster's data.
         generations: before === undefined ? {} : generationsAfter(before, { nodes: machines, replace: config.replace }),
         restore: restoreAfter(before?.restore ?? neverRestored, config.restoreFrom ?? "", checksum),
         hosts: platform.assignHosts(nodes, before?.hosts ?? {}),

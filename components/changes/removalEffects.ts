@@ -2,10 +2,7 @@ import { type Effect, effectOn, type Impact } from "../../config/effects";
 import type { PlatformTraits } from "../../config/platformTraits";
 import { dataLoss, type MachineKind } from "./dataLoss";
 
-/**
- * The names of the machines that leave the cluster, by kind. For autoscaling pools, `instances` holds a single label
- * instead, such as "instances of gpu, spot".
- */
+/** The names of the machines that leave the cluster, by kind. `instances` describes the removed autoscaling pools. */
 export type Removed = Readonly<Record<MachineKind | "instances", readonly string[]>>;
 
 /** Describes, for the preview, what happens to the machines that are removed. */

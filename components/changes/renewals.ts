@@ -1,9 +1,10 @@
 import { leafValidityHours } from "../pki/certificates";
 
 /**
- * Returns a certificate renewal date for each node; changing a node's date renews its certificates. A node whose
- * certificates expire within `days` gets today's date. The others keep their date from `before`.
+ * Returns the date of each node's latest certificate renewal. A node whose certificates expire within `days` gets
+ * today's date, and that change triggers the renewal.
  *
+ * @param before - the dates that the previous `pulumi up` saved
  * @param expiries - the earliest certificate expiry date of each node, such as `2027-11-21`
  */
 export function renewals(
@@ -20,8 +21,8 @@ export function renewals(
 }
 
 /**
- * Returns the issue date for the workers' kubelet serving certificates. Changing the date renews the certificates.
- * The date moves to today if the certificates are missing or expire within the given number of days.
+ * Returns the issue date of the workers' kubelet serving certificates. If they are missing or expire within `days`,
+ * returns today's date, which triggers new certificates.
  *
  * @param before - the issue date of the existing certificates
  */

@@ -22,11 +22,11 @@ const inPlace: ReplacementTexts = {
 /** The preview texts for a replacement in which the new machine joins before the old one is removed. */
 const surging: ReplacementTexts = {
     ...inPlace,
-    controlPlane: "another machine joins first, then the old node is removed",
-    worker: "another machine joins first, then the old node is drained and removed",
+    controlPlane: "the new machine joins first, then the old node is removed",
+    worker: "the new machine joins first, then the old node is drained and removed",
 };
 
-/** The preview texts for a replacement that resets and reuses the same machine. */
+/** The preview texts for a node that is set up again on the same machine, as with `platform: hosts`. */
 const reusing: ReplacementTexts = {
     disks: "reused",
     member: "the member leaves etcd, and rejoins after its machine is reset",
@@ -39,7 +39,7 @@ export function replacementEffects(before: ClusterFacts, after: ClusterFacts): E
     const resized = resizedNodes(before, after);
     const { surges, clears, sizeKey } = platforms[after.platform];
     const effect = surges ? surging : clears ? reusing : inPlace;
-    // Ignore names in the `replace` list that were not part of the cluster after the last completed `pulumi up`.
+    // A machine that is not yet part of the cluster has nothing to replace.
     const requested = requestedReplacements(before, after).filter((name) => namesOf(before).includes(name));
     return [
         ...effectsByRole(after, requested, effect, "replace"),
@@ -73,10 +73,7 @@ function effectsByRole(
 /** The preview's text for replacing a machine that is not a node, such as a load balancer or bastion. */
 export const auxiliaryReplaced = "the machine is replaced";
 
-/**
- * Lists the reasons why a machine outside the cluster, such as a load balancer or bastion, is being replaced.
- * Returns [config key, preview text] pairs.
- */
+/** Returns a [config key, preview text] pair for each reason to replace a load balancer, bastion or admin machine. */
 export function auxiliaryReplacements(
     before: ClusterFacts,
     after: ClusterFacts,

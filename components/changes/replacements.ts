@@ -5,13 +5,14 @@ import type { ClusterFacts, Replacements } from "./clusterFacts";
 import { etcdMembers, isRestored, namesOf, type RestoredCluster } from "./restores";
 
 /**
- * Counts how often each machine has been replaced. Adding a name to the `replace` list raises its count by one; keeping
- * or removing the name changes nothing. Retrying a failed `pulumi up` does not raise the count again.
+ * Counts how often each machine has been replaced. The count rises when a name is newly added to the config key
+ * `replace`. To replace a machine again, the user removes its name in one update and adds it back in the next.
  */
 export function generationsAfter(
     before: Replacements,
     after: Pick<Replacements, "replace"> & { readonly nodes: readonly string[] },
 ): Record<string, number> {
+    // Compare with the last completed update, so that retrying a failed update does not replace a machine twice.
     const requested = after.replace.filter((name) => !before.replace.includes(name));
     const generations = after.nodes.map(
         (name) => [name, (before.generations[name] ?? 0) + (requested.includes(name) ? 1 : 0)] as const,
@@ -43,7 +44,7 @@ function changed(before: Readonly<Record<string, string>>, after: Readonly<Recor
 
 /**
  * Lists the requested changes that are forbidden while rotating keys or adopting an existing cluster. Each entry is a
- * phrase for an error message, such as "an upgrade" or "a change of machines (worker-1)".
+ * phrase for an error message, such as "an upgrade" or "a restore".
  */
 export function machineChanges(before: Cluster, after: Cluster, ignored: readonly string[] = []): string[] {
     const names = (cluster: Cluster): string[] => [...namesOf(cluster), ...Object.keys(cluster.machines ?? {})];
@@ -56,7 +57,7 @@ export function machineChanges(before: Cluster, after: Cluster, ignored: readonl
     return [
         ...(before.kubernetesVersion === after.kubernetesVersion ? [] : ["an upgrade"]),
         ...(isRestored(before, after) ? ["a restore"] : []),
-        ...(machines.size === 0 ? [] : [`a change of machines (${[...machines].join(", ")})`]),
+        ...(machines.size === 0 ? [] : [`adding, removing or replacing machines (${[...machines].join(", ")})`]),
     ];
 }
 
@@ -98,13 +99,12 @@ export function replacementRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses to replace more nodes than Pulumi's --parallel limit. Replacements wait for each other, and each one holds a
- * slot while it waits. If they held all slots, `pulumi up` would deadlock.
+ * Refuses more replacements than Pulumi's --parallel limit, to prevent a deadlock. Node removals that wait for their
+ * turn would occupy every parallel slot, so no new node could be created.
  */
 export function parallelismRules(before: Cluster, after: Cluster, parallelism: number): string[] {
     const { surges } = platforms[after.platform];
-    // Count only machines that are deleted before their replacement joins. On platforms that add the new Kubernetes
-    // node first (`surges`), that applies only to external etcd members.
+    // Count the machines that leave before their replacement joins. On platforms that surge, only etcd members do.
     const { length } = replacedNodes(before, after).filter((name) => !surges || after.etcdNodes.includes(name));
     return length <= parallelism || isRestored(before, after)
         ? []
@@ -119,8 +119,8 @@ function lossRules(before: Cluster, after: Cluster): string[] {
     const [moved, resized] = [movedNodes(before, after), resizedNodes(before, after)];
     const keyOf = (name: string): string =>
         moved.includes(name) ? "hosts" : resized.includes(name) ? platforms[after.platform].sizeKey : "replace";
-    // Machines cannot be replaced during an upgrade. Dead machines are exempt, or the upgrade could never finish. To
-    // mark a machine as dead, the user both changes its `hosts` entry and adds its name to `replace`.
+    // Refuse to replace machines during an upgrade, except lost ones: a lost machine would block the upgrade forever.
+    // A machine counts as lost if the user points its `hosts` entry at another server and adds its name to `replace`.
     const isLost = (name: string): boolean =>
         moved.includes(name) && after.replace.includes(name) && !before.replace.includes(name);
     const blocked = requested.filter((name) => !isLost(name));
@@ -146,20 +146,20 @@ function lossRules(before: Cluster, after: Cluster): string[] {
                       "upgrade first, then replace the nodes" +
                       (moved.length === 0
                           ? ""
-                          : '; if a machine was lost during this upgrade, also add its name to the "replace" list'),
+                          : '; to replace a lost machine during the upgrade anyway, change its "hosts" entry and add its name to the "replace" list'),
               ]
             : []),
     ];
 }
 
 /**
- * Refuses an update that reinstalls at least half of the machines that run etcd. etcd would lose quorum, because the
- * disks are wiped before the members can be removed.
+ * Refuses an update if the servers of at least half of the etcd members are reinstalled. Such members lose their data
+ * before they can leave etcd, so etcd would lose quorum.
  */
 function quorumRules(before: Cluster, after: Cluster): string[] {
     const members = etcdMembers(before);
     const rebuilt = rebuiltNodes(before, after).filter((name) => members.includes(name));
-    // An etcd with a single member is checked by `lossRules` instead.
+    // A single member passes here, because `lossRules` already refuses to replace the only etcd member.
     return members.length === 1 || rebuilt.length * 2 < members.length
         ? []
         : [
@@ -169,8 +169,8 @@ function quorumRules(before: Cluster, after: Cluster): string[] {
 }
 
 /**
- * Refuses an update that both removes nodes and changes the admin machine (the host on which kubectl runs).
- * Such an update would fail, because Pulumi drains the nodes through the outdated SSH connection saved in its state.
+ * Refuses to remove or replace nodes in an update that changes the machine on which kubectl runs. Draining the nodes
+ * would fail, because Pulumi deletes a resource with its old inputs, including the old SSH connection.
  */
 function adminRules(before: Cluster, after: Cluster): string[] {
     const machine = changedAdmin(before, after);
@@ -185,7 +185,10 @@ function adminRules(before: Cluster, after: Cluster): string[] {
           ];
 }
 
-/** If the admin machine is replaced or gets a new SSH login, returns "CONFIG_KEY: MACHINE" for the error message. */
+/**
+ * Detects that the machine on which kubectl runs is replaced or gets a new SSH login. Returns the start of the error
+ * message, such as "awsBastion: the bastion", or undefined if nothing changes.
+ */
 function changedAdmin(before: Cluster, after: Cluster): string | undefined {
     if (before.localLoadBalancers !== after.localLoadBalancers) {
         return `localLoadBalancers: ${loadBalancer}`;
@@ -203,15 +206,15 @@ function changedAdmin(before: Cluster, after: Cluster): string | undefined {
 }
 
 /**
- * Refuses to replace an etcd member unless another member keeps running at its current address. The API servers and the
- * other members know only the current addresses.
+ * Refuses to replace an etcd member unless some other member stays up and keeps its address. Otherwise the API servers
+ * could not find etcd, because they know only the old addresses.
  */
 function memberRules(before: Cluster, after: Cluster): string[] {
     const replaced = replacedNodes(before, after).filter((name) => before.etcdNodes.includes(name));
     const moved = readdressedNodes(before, after);
     const found = before.etcdNodes.filter((name) => after.etcdNodes.includes(name) && !moved.includes(name));
     const isFound = found.length > 1 || found.some((name) => !replaced.includes(name));
-    // `lossRules` already refuses to replace the only member.
+    // A single member passes here, because `lossRules` already reports replacing the only etcd member.
     return replaced.length === 0 || before.etcdNodes.length === 1 || isFound
         ? []
         : [
@@ -224,12 +227,12 @@ function memberRules(before: Cluster, after: Cluster): string[] {
 function swapRules(before: Machines, after: Machines): string[] {
     return swappedMachines(before, after).map(
         ([name, other]) =>
-            `hosts: ${name} cannot take over the machine of ${other} until that machine has been reset; ` +
-            `give ${other} another machine or remove it, then give its old machine to ${name} in a second update`,
+            `hosts: ${name} cannot take over the machine of ${other} until an update has reset it; ` +
+            `first run an update that removes or moves ${other}, then assign the freed machine to ${name}`,
     );
 }
 
-/** The pair [new name, previous name] for each machine that the `hosts` key now lists under a different name. */
+/** Finds the `hosts` entries that now use the former address of another entry. Returns [entry, other entry] names. */
 function swappedMachines({ machines: before = {} }: Machines, { machines: after = {} }: Machines): [string, string][] {
     return Object.keys(after).flatMap((name) => {
         const other = Object.keys(before).find((each) => addressOf(before[each]) === addressOf(after[name]));

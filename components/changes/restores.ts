@@ -21,15 +21,14 @@ export function asksForRestore(before: Restore, from: string): boolean {
     return from !== "" && from !== before.from;
 }
 
-/**
- * The restore history to save after this `pulumi up`. Retrying a failed update with the same snapshot yields the same
- * `origin`, so the restore resumes instead of starting over.
- */
+/** Returns the restore history to save after this `pulumi up`. */
 export function restoreAfter(before: Restore, from: string, checksum: string): Restore {
     if (!asksForRestore(before, from)) {
         return { ...before, from };
     }
     const count = before.count + 1;
+    // `origin` is the ID of this restore, and a new ID makes Pulumi rebuild all machines. A retry with the same
+    // snapshot gets the same ID, so machines that were already rebuilt are kept.
     return { from, count, origin: `${count}: ${from}, sha256 ${checksum.slice(0, 12)}` };
 }
 
@@ -86,7 +85,7 @@ export const allMachines = "all machines";
 export function restoreEffect({ clears }: Pick<PlatformTraits, "clears">, moved: readonly string[]): Effect {
     const { dataLost } = dataLoss("controlPlane", clears ? "reused" : "deleted");
     const leftBehind =
-        moved.length === 0 ? "" : `, so the volumes of ${moved.join(", ")} are left behind on the old machine`;
+        moved.length === 0 ? "" : `; the local volumes of ${moved.join(", ")} are left behind on the old machine`;
     return {
         nodes: [allMachines],
         text:

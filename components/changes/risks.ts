@@ -86,7 +86,7 @@ export async function findRisks(read: ReadApi, version: string): Promise<Risk[]>
     ];
 }
 
-/** Whether a risk would stop the upgrade between these versions. */
+/** Whether an upgrade between these versions would get stuck on a problem that `findRisks` found. */
 export function stopsUpgrade({ stops }: Risk, from: string, to: string): boolean {
     return stops === "all" || (stops === "minor" && minorOf(from) !== minorOf(to));
 }
@@ -142,10 +142,10 @@ function budgetRisk({ metadata: { namespace = "", name, ownerReferences }, spec,
     return [
         {
             what: `the PodDisruptionBudget ${namespace}/${name} allows no disruption (${status.currentHealthy} pods are healthy, ${status.desiredHealthy} required), so it blocks drains`,
-            advice: `add a replica or relax the budget; if a Kubernetes operator moves these pods off cordoned nodes, skip this check with npm run kubectl -- annotate poddisruptionbudget --namespace ${namespace} ${argument} ${ignoreAnnotation}=true`,
+            advice: `add a replica or relax the budget; if the application's operator moves these pods when their node is cordoned, skip this check with npm run kubectl -- annotate poddisruptionbudget --namespace ${namespace} ${argument} ${ignoreAnnotation}=true`,
             isFailing: false,
-            // Allow the upgrade if a controller owns the PodDisruptionBudget. Database operators block evictions on
-            // purpose, and move the primary database themselves when its node is cordoned.
+            // This budget would block the drains of a minor version upgrade. Exempt budgets that have an owner:
+            // a database operator, for example, often blocks evictions and moves its pods off cordoned nodes itself.
             ...(ownerReferences === undefined ? { stops: "minor" as const } : {}),
         },
     ];

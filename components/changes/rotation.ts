@@ -16,13 +16,14 @@ export function rotationRules(
     const wanted = after.rotation ?? neverRotated;
     if (wanted.phase !== "finish" && after.autoscalingPools.length > 0) {
         return [
-            `rotation: autoscaling pools (${after.autoscalingPools.join(", ")}) cannot be given new keys; ` +
+            "rotation: keys cannot be rotated in a cluster with autoscaling pools " +
+                `(${after.autoscalingPools.join(", ")}); ` +
                 "move their pods to a pool with a fixed count, and remove the autoscaling pools until the rotation is finished",
         ];
     }
     if (before?.rotation !== undefined && saved === undefined) {
         return [
-            "rotation: the Pulumi state lacks the record of earlier rotations; import a backup of the state that has it (docs/tasks/state.md)",
+            "rotation: this cluster's keys have been rotated, but the Pulumi state lacks the resource that records the rotation (*-pki-rotation); restore the state from a backup that contains this resource (docs/tasks/state.md)",
         ];
     }
     const keys = saved?.encryptionKeys.length ?? 0;
@@ -36,38 +37,41 @@ export function rotationRules(
     const allowed = allowedPhases(saved, isComplete);
     if (!allowed.some((each) => positionOf(each) === positionOf(wanted))) {
         return [
-            `rotation: cannot change to ${asConfig(wanted)} directly from ${asConfig(current)}${isComplete ? "" : ", which was not fully applied"}; ` +
-                `use ${[current, ...allowed].map(asConfig).join(" or ")}`,
+            `rotation: cannot change from ${asConfig(current)} directly to ${asConfig(wanted)}; ` +
+                (isComplete
+                    ? `use ${[current, ...allowed].map(asConfig).join(" or ")}`
+                    : `the last phase change did not complete; retry it with ${asConfig(current)}` +
+                      allowed.map((each) => `, or roll back to ${asConfig(each)}`).join("")),
         ];
     }
     const others = machineChanges(before, after);
     return [
         ...(others.length === 0
             ? []
-            : [`rotation: a new phase cannot be combined with ${others.join(" and ")}; split this into two updates`]),
+            : [
+                  `rotation: a phase change cannot be combined with ${others.join(" and ")}; split this into two updates`,
+              ]),
         ...(keys === 0 ? [] : newKeyRules(current, after, keys + 1)),
     ];
 }
 
 /**
- * Requires a higher `encryptionKeyVersion` when a key rotation enters the phase `finish`. The rotation replaces the
- * seed from which encryption keys are derived, and Secrets must be re-encrypted with a key from the new seed.
+ * Requires a higher `encryptionKeyVersion` in the last rotation phase. That phase retires the old encryption keys, so
+ * Secrets must be re-encrypted with a new key.
  */
 function newKeyRules(from: Rotation | undefined, after: ClusterFacts, newKey: number): string[] {
     return from?.phase === "sign" && after.rotation?.phase === "finish" && keyVersionOf(after) < newKey
-        ? [`rotation: the finish phase must re-encrypt Secrets with a new key; set encryptionKeyVersion to ${newKey}`]
+        ? [`rotation: phase "finish" must re-encrypt Secrets with a new key; set encryptionKeyVersion to ${newKey}`]
         : [];
 }
 
-/**
- * The phases of a key rotation that the user may switch to. The order is `trust`, `sign`, `finish`. Machines must never
- * be more than one phase apart, so an interrupted switch must be completed or undone before the next one. A switch from
- * `sign` to `finish` cannot be undone.
- */
+/** The key rotation phases that the user may set next. The phases run in the order `trust`, `sign`, `finish`. */
 function allowedPhases(saved: RotationRecord | undefined, isComplete: boolean): Rotation[] {
     const current = saved?.to ?? neverRotated;
     const { version, phase } = current;
     if (saved !== undefined && !isComplete) {
+        // An interrupted update left some machines in the previous rotation phase. Advancing would put machines two
+        // phases apart, so allow only a rollback. The phase `finish` cannot be rolled back to `sign`.
         return phase === "finish" && saved.from.phase === "sign" ? [] : [saved.from];
     }
     const previous: Rotation =
@@ -88,11 +92,11 @@ export function rotationEffects(before: ClusterFacts, after: ClusterFacts): Effe
     const { controlPlaneNodes, etcdNodes, workerNodes } = after;
     const isFinal = to.phase === "finish" && from.phase === "sign";
     const consequences = {
-        trust: "the old keys sign certificates and tokens, and the new keys are trusted too; the built-in addons restart; all kubeconfigs change, so give users the new ones",
-        sign: "the new keys sign certificates and tokens, and the old keys are still trusted; all kubeconfigs change, so give users the new ones",
+        trust: "in the trust phase, the new keys become trusted, but the old keys sign certificates and tokens; the built-in addons restart; afterwards, give all users their updated kubeconfigs",
+        sign: "in the sign phase, the old keys stay trusted, but the new keys sign certificates and tokens; afterwards, give all users their updated kubeconfigs",
         finish: isFinal
-            ? "certificates and tokens signed by old keys are rejected; this stack can still restore etcd snapshots taken before the rotation"
-            : "the new keys are deleted",
+            ? "after this update, certificates and tokens signed by the old keys are rejected; older etcd snapshots remain usable with this stack"
+            : "the rotation is rolled back, and the new keys are deleted",
     };
     const api = controlPlaneNodes.length === 1 || etcdNodes.length === 1 ? "outage" : "pause";
     const restart = { text: "the static pods and the kubelet restart, one node at a time", api } as const;

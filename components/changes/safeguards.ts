@@ -36,22 +36,23 @@ export interface Update {
     readonly last: LastOutputs;
 }
 
-/** The result of the safety checks. It is saved in the stack outputs when `pulumi up` completes. */
+/** The values that a completed `pulumi up` saves in the stack outputs for the next update's safety checks. */
 export interface Approval {
     readonly serial: number;
     /** Fingerprints of the cluster's keys (such as the CA keys), used to detect a lost or changed key. */
     readonly keys: Fingerprints;
-    /** The `confirmDeletion` entries to record as used, so that they cannot confirm a later deletion. */
+    /**
+     * The entries of the config key `confirmDeletion` that have already allowed a deletion and cannot allow another.
+     */
     readonly confirmed: readonly string[];
 }
 
-/** A new cluster needs no safety checks, so its first `pulumi up` uses this value instead of calling `approve`. */
+/** The initial values for the first `pulumi up`, which has no earlier state to check. */
 export const firstApproval: Approval = { serial: 1, keys: {}, confirmed: [] };
 
 /**
- * Runs the safety checks before any resource is registered, and throws if one fails. They verify that the Pulumi state
- * matches the running cluster, and enforce `deletionProtection`. The cluster is contacted only if the update changes
- * something.
+ * Throws if the Pulumi state does not match the running cluster, or if the update violates `deletionProtection`.
+ * Runs before any resource is registered. Contacts the cluster only if the update changes something.
  */
 export async function approve(update: Update, opts: pulumi.InvokeOptions): Promise<Approval> {
     const { config, before, after, state } = update;
@@ -63,9 +64,9 @@ export async function approve(update: Update, opts: pulumi.InvokeOptions): Promi
     const lost = Object.keys(keys).filter((name) => state.keys[name] !== keys[name]);
     throwAll("this change", lost.length === 0 ? [] : [lostKeysProblem(lost)]);
 
-    // Each change raises the revision number `serial`, so that outdated copies of the Pulumi state can be rejected.
-    // Enabling `deletionProtection` counts as a change, so that a copy saved earlier cannot bypass the protection.
-    // Disabling it does not count, so that it can be disabled even while the cluster is unreachable.
+    // Each change raises `serial`, the state's revision number, so that `pulumi up` refuses older copies of the state.
+    // Turning `deletionProtection` on counts as a change, because an older copy would bypass the protection.
+    // Turning it off does not count, because that must be possible while the cluster is unreachable.
     const isChanged =
         configDigest(config, after, state.encryptionSeed, update.releases) !== state.digest ||
         (config.deletionProtection && before.deletionProtection !== true);
@@ -112,14 +113,16 @@ async function approveUpgrade(update: Update, opts: pulumi.InvokeOptions): Promi
 }
 
 /**
- * Reads the running cluster over SSH, from the machine that normally runs kubectl. Falls back to the control planes.
- * Also tries the SSH logins in the stack configuration, because the logins in the Pulumi state may be outdated.
+ * Reads what the safety checks need from the running cluster, by running kubectl over SSH.
+ *
+ * @param paths - additional Kubernetes API paths to GET
  */
 function inspect(
     { config, before, after, state }: Update,
     opts: pulumi.InvokeOptions,
     paths: readonly string[] = [],
 ): Promise<LiveCluster> {
+    // Also try the SSH logins from the stack configuration, because those in the Pulumi state may be outdated.
     const configured = [loadBalancer, admin, ...before.controlPlaneNodes]
         .filter((name) => before.machines?.[name] !== undefined)
         .flatMap((name): Connection | [] => configuredConnection(config, name) ?? []);
@@ -134,16 +137,13 @@ function inspect(
     );
 }
 
-/**
- * Lists the data in the running cluster that the update would lose, such as local volumes on a removed node. If no
- * machine is reachable, `pulumi up` assumes that such data exists. A preview lists nothing in that case, because
- * previews often run in CI jobs that cannot reach the machines.
- */
+/** Lists the data in the running cluster that the update would lose, such as local volumes on a removed node. */
 export function liveDeletions(
     { before, after, state, last }: Omit<Update, "config" | "state"> & { state: Pick<SavedState, "isRestoring"> },
     live: LiveCluster,
     isPreview: boolean,
 ): Deletion[] {
+    // Previews in CI often have no access to the cluster. Leave the data-loss check to `pulumi up` in that case.
     if (live.api === "unreachable" && isPreview) {
         return [];
     }
@@ -163,7 +163,9 @@ export function liveDeletions(
             ];
         }
         const claims = localClaims(live, last.nodes?.find((node) => node.name === name)?.nodeName ?? name);
-        const description = `${name} holds the local volumes of ${claims.join(", ")}; the data of these PersistentVolumeClaims will not be moved to another machine`;
+        const description =
+            `${name} holds the local volumes of ${claims.join(", ")}; ` +
+            "the data of these PersistentVolumeClaims will not be moved, and is lost if the machine is deleted";
         return claims.length === 0 ? [] : [{ name, description }];
     });
 }
@@ -172,5 +174,5 @@ function warnings({ api }: LiveCluster, found: readonly Deletion[]): string[] {
     const cause = api === "down" ? "the API server is unreachable" : "no machine is reachable over SSH";
     return api === "live"
         ? found.map(({ description }) => description)
-        : [`${cause}, so the Pulumi state was not compared with the cluster and local volumes were not checked`];
+        : [`${cause}, so the checks for an outdated Pulumi state and for local volumes were skipped`];
 }

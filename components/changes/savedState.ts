@@ -17,20 +17,22 @@ import type { SavedKeys } from "./keyPlan";
 import { nameInUrn, type Resources } from "./lastOutputs";
 
 /**
- * What the resources in the Pulumi state record about the cluster. Unlike the stack outputs, this includes changes made
- * by an interrupted `pulumi up`.
+ * Information about the cluster, read from its resources in the Pulumi state. Unlike the stack outputs, it includes
+ * changes made by an interrupted `pulumi up`.
  */
 export interface SavedState extends Revision {
     /** A random ID that links this stack to its cluster. Empty if an older pulumi-kubeadm release wrote the state. */
     readonly stackId: string;
     readonly keys: Fingerprints;
-    /** The seed of the keys that encrypt Secrets at rest. Do not log this field or the next three. */
+    /** The random value from which the Secrets encryption keys are derived. Do not log it. */
     readonly encryptionSeed: string;
-    /** The kubeconfig that this program's scripts use. */
+    /** The kubeconfig that this program's scripts use. Do not log it. */
     readonly kubeconfig: string;
+    /** The SSH connection to the machine that runs kubectl, as a list of zero or one items. Do not log it. */
     readonly admin: readonly Connection[];
+    /** The SSH connections to the control planes. Do not log them. */
     readonly controlPlanes: readonly Connection[];
-    /** Whether a rebuild from an etcd snapshot has discarded the old cluster but has not finished yet. */
+    /** Whether an unfinished restore of an etcd snapshot has already discarded the old cluster. */
     readonly isRestoring: boolean;
 }
 
@@ -39,8 +41,8 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     const { clusterName, controlPlaneEndpoint, controlPlaneNodes, restore } = facts;
     const { byName, output, text } = reader(resources, clusterName);
     const { sources, fingerprints, record } = savedKeys(resources, clusterName);
-    // Finds the name of a key or certificate resource in the state. Key rotation changes these names. Tries the name
-    // from the last completed `pulumi up` first, then the name from an interrupted rotation.
+    // A key rotation renames the key and certificate resources. Try the name from the last completed update first,
+    // then the name from an interrupted rotation.
     const existing = (name: string, versionOf: typeof signingVersion): string =>
         [facts.rotation, record?.to]
             .map((rotation) => versioned(name, versionOf(rotation ?? neverRotated)))
@@ -73,8 +75,8 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
 }
 
 /**
- * Reads what the Pulumi state records about the cluster's PKI keys. During a key rotation, this covers both the old
- * keys and any new keys created so far.
+ * Reads information about the cluster's PKI keys from the Pulumi state. During a key rotation, the result covers both
+ * the old keys and the new keys created so far.
  */
 export function savedKeys(resources: Resources, clusterName: string): SavedKeys {
     const { text } = reader(resources, clusterName);
@@ -99,7 +101,10 @@ export function savedKeys(resources: Resources, clusterName: string): SavedKeys 
     return { sources, record, fingerprints };
 }
 
-/** On platform `hosts`: whether the Pulumi state shows that this cluster has reserved any of the user's machines. */
+/**
+ * Whether this stack has claimed any machine in the config key `hosts`. Claiming a machine writes a file to it that
+ * names the cluster as its owner.
+ */
 export function hasClaims(resources: Resources, prefix: string): boolean {
     return Object.keys(resources).some((urn) =>
         urn.includes(`kubeadm:platforms:HostMachine$command:local:Command::${prefix}machines-`),

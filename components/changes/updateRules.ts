@@ -25,7 +25,7 @@ export function validateUpdate(before: unknown, after: ClusterFacts, parallelism
     const known = parseFacts(before);
     if (known === undefined) {
         return [
-            "facts: this version of the program cannot read the cluster description stored in the stack; " +
+            'this version of pulumi-kubeadm cannot read the output "facts", which describes the deployed cluster; ' +
                 "use the version that made the last update, or a newer one",
         ];
     }
@@ -115,8 +115,9 @@ function serviceAccountTokenRules(before: ClusterFacts, next: ClusterFacts): str
 
 function rejectedTokensMessage(flag: string, description: string, instead: readonly string[]): string {
     return (
-        `apiServerExtraArgs: ${flag}: the service account tokens of running pods were ${description}, and would be rejected; ` +
-        `set the flag to [${instead.join(", ")}], and remove the old values after a day, when the tokens have been refreshed`
+        `apiServerExtraArgs: ${flag}: this change would invalidate the service account tokens of running pods, which were ${description}; ` +
+        `list the new values before the old ones: [${instead.join(", ")}]; ` +
+        "remove the old values after a day, when the tokens have been refreshed"
     );
 }
 
@@ -132,8 +133,8 @@ function audiencesOf(facts: ClusterFacts): string[] {
 }
 
 /**
- * Refuses to remove all existing control planes: one must stay to keep the etcd data. Scaling down to a single control
- * plane is safe, because etcd members leave one at a time.
+ * Refuses an update that removes every existing control plane, because one must stay to keep the etcd data.
+ * One is enough: etcd members leave one at a time, so the quorum shrinks with them.
  */
 function controlPlaneRules(before: ClusterFacts, after: ClusterFacts): string[] {
     return before.controlPlaneNodes.some((name) => after.controlPlaneNodes.includes(name))
@@ -145,8 +146,8 @@ function controlPlaneRules(before: ClusterFacts, after: ClusterFacts): string[] 
 }
 
 /**
- * Refuses to change or remove a file flag, such as `--audit-policy-file`, while control planes are being added.
- * A new control plane joins with the cluster's old flags, and would lack the old file.
+ * Refuses an update that both adds control planes and stops using a file, such as an audit policy. A new control plane
+ * starts with the cluster's old flags, which would point to a file that it does not have.
  */
 function flagFileRules(before: ClusterFacts, after: ClusterFacts): string[] {
     const replaced = replacedNodes(before, after);
@@ -163,8 +164,8 @@ function flagFileRules(before: ClusterFacts, after: ClusterFacts): string[] {
         return gone.length === 0
             ? []
             : [
-                  `${key}: a flag that refers to a file (${gone.join(", ")}) cannot be changed or removed in an update that adds control planes ` +
-                      `(${joining.join(", ")}), because new control planes start with the old flags; split this into two updates`,
+                  `${key}: this update stops using ${gone.join(", ")}, which new control planes (${joining.join(", ")}) ` +
+                      "still need because they join with the cluster's old flags; split this into two updates",
               ];
     });
 }
@@ -193,18 +194,16 @@ function skippedMinor(before: string, after: string): string | undefined {
     return to > from + 1 ? `minor versions cannot be skipped; upgrade to 1.${from + 1} first` : undefined;
 }
 
-/**
- * Refuses an upgrade that also adds nodes or removes control planes, except during an etcd restore.
- *
- * A new node would run a newer version than the API servers. A control plane that is being removed would not be
- * upgraded, and kubeadm upgrades CoreDNS and kube-proxy only once all control planes run the new version.
- */
+/** Refuses an upgrade that also adds nodes or removes control planes. `restoreRules` checks etcd restores instead. */
 function upgradeAndResizeRules(before: ClusterFacts, after: ClusterFacts): string[] {
     if (before.kubernetesVersion === after.kubernetesVersion || isRestored(before, after)) {
         return [];
     }
     const known = namesOf(before);
+    // An upgrade must not add nodes, because they would run a newer version than the API servers.
     const added = namesOf(after).filter((name) => !known.includes(name));
+    // An upgrade must not remove control planes. They would stay on the old version, which stops kubeadm from
+    // upgrading CoreDNS and kube-proxy.
     const gone = before.controlPlaneNodes.filter((name) => !after.controlPlaneNodes.includes(name));
     return [
         ...(added.length === 0

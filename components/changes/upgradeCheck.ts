@@ -28,7 +28,7 @@ export async function checkUpgrade(
         .filter((node) =>
             node.status.conditions?.some(({ type, status }) => type === "DiskPressure" && status === "True"),
         )
-        .map(({ metadata: { name } }) => `${name} has no disk space for the new version (DiskPressure); free up space`);
+        .map(({ metadata: { name } }) => `${name} is low on disk space (DiskPressure); free up space on that node`);
     const lines = (stops: boolean): string[] =>
         risks.filter((risk) => stopsUpgrade(risk, from, to) === stops).map(({ what, advice }) => `${what}; ${advice}`);
     const blockers = [...fullDisks, ...lines(true)];

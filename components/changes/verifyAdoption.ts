@@ -24,11 +24,18 @@ const loginsAtOnce = 8;
 export type Report = Readonly<Record<string, string | undefined>>;
 
 export interface Verified extends Required<Pick<ClusterFacts, "conversions">> {
-    /** If another stack managed this cluster before, the revision number of that stack's Pulumi state; otherwise 0. */
+    /**
+     * The update counter that a previous stack stored in the cluster, or 0 if there is none.
+     * A stack refuses to update a cluster whose counter is ahead of its own. The adopting stack stores a higher number,
+     * so the previous stack can no longer change the cluster.
+     */
     readonly serial: number;
 }
 
-/** Compares every machine with the configuration, before any resource is registered. Throws if one differs. */
+/**
+ * Checks that an existing cluster matches the configuration, before this stack adopts it. Inspects each machine over
+ * SSH, and throws if a value such as the CA, node name or Kubernetes version differs.
+ */
 export async function verifyAdoption(
     config: ClusterConfig,
     facts: ClusterFacts,
@@ -69,7 +76,7 @@ export async function verifyAdoption(
     };
 }
 
-/** The differences between a machine and what the configuration says about it. */
+/** Returns an error message for each mismatch between the inspected machine (`report`) and the configuration. */
 export function machineProblems(name: string, report: Report, facts: ClusterFacts, pki: GivenPki): string[] {
     const claim = differs("clusterName", report["claim"] ?? facts.clusterName, facts.clusterName);
     if (!knownNodes(facts).includes(name)) {
@@ -78,11 +85,12 @@ export function machineProblems(name: string, report: Report, facts: ClusterFact
             ...claim,
             ...unless(
                 report["node"] === undefined,
-                "the machine is a node, so it cannot also be the load balancer or the admin machine; use a machine outside the cluster",
+                `this machine is a node, but "${name}" must be a machine outside the cluster; use another machine`,
             ),
             ...unless(
                 isOurs,
-                `this machine is listed as a load balancer, but has no HAProxy that trusts pki.ca; if you run your own load balancer, rename this entry of the "hosts" key to "${admin}", so that the machine only runs kubectl`,
+                "this machine is listed as a load balancer, but has no HAProxy that trusts the cluster's CA (pki.ca); " +
+                    `if you manage the load balancer yourself, list this machine as "${admin}" in hosts, to use it only for kubectl`,
             ),
         ];
     }

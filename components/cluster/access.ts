@@ -45,11 +45,14 @@ export interface AccessArgs {
      * Resolves after the last resource is updated.
      */
     readonly isWhole: pulumi.Output<boolean>;
-    /** The stack output `access` as the previous `pulumi up` left it. */
+    /** The previous value of the stack output `access`. */
     readonly last: ClusterAccess | undefined;
 }
 
-/** Builds the stack output `access`. If `pulumi up` fails, the stack keeps the previous value. */
+/**
+ * Builds the stack output `access`. It resolves only after the last resource is updated, so a failed `pulumi up` does
+ * not overwrite the previous value.
+ */
 export function clusterAccess(args: AccessArgs): pulumi.Output<ClusterAccess | undefined> {
     const { config, platform, kubeconfig, prefix, isWhole, last } = args;
     const { admin, loadBalancers, machines, loginKey, adminKey } = platform;
@@ -85,15 +88,13 @@ function machineAccess(machine: Machine, { admin, adminKey }: Platform) {
     };
 }
 
-/**
- * Builds the stack output `access` after a partial update (`--target` or `--exclude`). Such an update may have skipped
- * creating or deleting machines, so the list of machines comes from `last`. It may also have replaced a machine, so
- * addresses and keys come from `current` where they are known.
- */
+/** Merges the previous stack output `access` with its new value, after an update with `--target` or `--exclude`. */
 export function afterPartialUpdate(last: ClusterAccess, current: ClusterAccess): ClusterAccess {
     const isKnown = (value: unknown): boolean => value !== undefined && !pulumi.containsUnknowns(value);
     const latest = (field: "kubeconfig" | "loginKey"): string => (isKnown(current[field]) ? current : last)[field];
+    // Keep the previous list of machines, because the update may have skipped creating or deleting some.
     const machines = last.machines.map((before) => {
+        // The update may have replaced the machine. Use its new entry, unless the login key or bastion differs.
         const now = current.machines.find(({ name }) => name === before.name);
         const hasSameRoute = now?.key === before.key && now.bastion === before.bastion;
         return hasSameRoute && Object.values(now).every(isKnown) ? now : before;

@@ -21,7 +21,7 @@ const gateOfExternalEtcd = new Script(
 interface DeclaredNodes {
     readonly pools: readonly Pool[];
     readonly machines: readonly Machine[];
-    /** The node names that the user chose, by machine name. */
+    /** The custom Kubernetes node names, such as `{ "worker-1": "db-a" }` to give worker-1 the name db-a. */
     readonly names: Readonly<Record<string, string>>;
 }
 

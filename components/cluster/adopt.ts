@@ -10,7 +10,7 @@ import type { PhaseArgs } from "./clusterArgs";
 const snapshot = new Script("components/cluster/first-snapshot.sh", "download.sh", "etcd-tools.sh", "backup.sh");
 const adoptNodes = new Script("components/cluster/adopt-nodes.sh", "kubectl.sh");
 
-/** Takes an etcd snapshot on each control plane in the first stage of adopting a cluster (`adoption: observe`). */
+/** Takes an etcd snapshot on each control plane of an existing cluster, before this stack takes the cluster over. */
 export function firstSnapshots({ machines, context, parent }: PhaseArgs): RemoteScript[] {
     const shared = { ...downloadValues(context), ...backupValues({ ...context.etcdSnapshots, every: "never" }) };
     return machines
@@ -33,8 +33,8 @@ export function firstSnapshots({ machines, context, parent }: PhaseArgs): Remote
 }
 
 /**
- * Annotates each existing Node with the ID of its machine. When the stack adopts an existing cluster, this runs instead
- * of `kubeadm init`.
+ * Declares the resource that takes the place of `kubeadm init` when this stack takes over an existing cluster.
+ * It annotates each Node with an ID of its machine, so that later updates can tell whether the machine was replaced.
  */
 export function adoptionRecord({ name, machines, knownNodes, context, parent }: PhaseArgs): RemoteScript {
     const { admin, origin, adminKubeconfig } = context;

@@ -26,11 +26,11 @@ export class Cluster extends pulumi.ComponentResource {
     readonly caCertificate: pulumi.Output<string>;
     readonly caCertHash: pulumi.Output<string>;
     readonly nodes: pulumi.Output<NodeFacts[]>;
-    /** Resolves when every node has joined and is Ready. Unlike `joined`, its value is always known in a preview. */
+    /** Resolves when all nodes are Ready. In a preview, this output is always known. */
     readonly completed: pulumi.Output<unknown>;
-    /** Resolves when every node has joined and is Ready. Its value is unknown in a preview that adds a node. */
+    /** Like `completed`, but unknown in a preview that adds a node. */
     readonly joined: pulumi.Output<unknown>;
-    /** Records which machine was allowed to join as each node, and when. Keyed by node name. */
+    /** For each node, which machine was allowed to join the cluster, and when. */
     readonly admissions: pulumi.Output<Record<string, Admission>>;
     /** For each control plane node, by name, the date on which the first of its certificates expires. */
     readonly certificatesEnd: pulumi.Output<Record<string, string>>;

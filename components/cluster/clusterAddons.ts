@@ -13,7 +13,7 @@ import type { JoinedNodes } from "./joinAll";
 export interface ClusterAddons {
     /** The addons that must be installed before nodes join. */
     readonly beforeNodes: readonly pulumi.Resource[];
-    /** Declares the addon resources that wait until all nodes have joined. */
+    /** Declares the remaining addons, such as metrics-server, which need the nodes to have joined. */
     afterNodes(nodes: JoinedNodes): void;
 }
 
@@ -41,8 +41,8 @@ export function clusterAddons(args: PhaseArgs, clusterSteps: readonly pulumi.Res
                     hasOneNode: hasOneNode(config),
                     hasExternalCloudProvider: hasExternalCloudProvider(config),
                     members,
-                    // In an existing cluster, update the nodes first. Until then, they may lack the metrics-server
-                    // image, or kubelet serving certificates that metrics-server trusts.
+                    // In an existing cluster, install metrics-server after the nodes are updated. It may need an image
+                    // or kubelet serving certificates that the update adds to the nodes.
                     dependsOn: exists ? members : clusterSteps,
                 },
                 { parent },

@@ -13,25 +13,34 @@ import type { Platform } from "../platforms/platform";
 export interface ClusterArgs extends RestoreSource {
     readonly config: ClusterConfig;
     readonly platform: Platform;
-    /** A resource that is replaced whenever an etcd snapshot is restored. All machines depend on this resource. */
+    /** A marker resource that stands for the cluster's etcd data. Restoring a snapshot replaces the marker. */
     readonly data: random.RandomId;
     /** Names of the nodes that existed after the last completed `pulumi up`. */
     readonly knownNodes: readonly string[];
     /** For each node name, the date on which a certificate renewal was last triggered. */
     readonly renewals: Readonly<Record<string, string>>;
-    /** Changing this date renews the kubelet serving certificates of all workers. */
+    /** The issue date of the workers' kubelet serving certificates. A new date renews them. */
     readonly workerCertificatesIssued?: string | undefined;
-    /** The machines that were allowed to join the cluster, by node name. Saved by the last completed `pulumi up`. */
+    /** For each existing node, which machine was allowed to join the cluster, and when. */
     readonly admissions: Readonly<Record<string, Admission>>;
     /** Version of the Secrets encryption key that all API servers have when `pulumi up` starts. @default 0 */
     readonly keyVersion?: number;
-    /** Fingerprints of the running cluster's CA keys, service account key and encryption key seed. @default none */
+    /**
+     * Hashes of the running cluster's keys, such as its CA keys. The update fails if it would replace one of these
+     * keys. @default none
+     */
     readonly keys?: Fingerprints;
-    /** How to obtain the PKI's keys, and how far a key rotation has progressed. @default one generated set of keys */
+    /**
+     * Whether the PKI's keys are generated or supplied by the user, and the progress of any key rotation.
+     * @default generated keys, no rotation
+     */
     readonly keyPlan?: KeyPlan;
     /** Whether this stack took over an existing cluster instead of creating one. @default false */
     readonly isAdopted?: boolean;
-    /** Whether the last completed `pulumi up` left the nodes unmanaged (`adoption: observe`). @default false */
+    /**
+     * Whether the last completed `pulumi up` only observed an existing cluster, without taking over its nodes.
+     * @default false
+     */
     readonly wasObserved?: boolean;
     /** The start time of this `pulumi up`, in ISO 8601. */
     readonly now: string;

@@ -24,8 +24,8 @@ export function completeRotation(args: PhaseArgs, members: readonly pulumi.Resou
             "requestheader-client-ca-file": context.pki.ca("front-proxy").bundlePem,
         });
         await waitUntilPublished(client, data["client-ca-file"]);
-        // Overwrite the CAs in this ConfigMap, because the API servers never remove old ones. Extension API servers
-        // such as metrics-server use this ConfigMap to authenticate clients.
+        // Make extension API servers, such as metrics-server, trust only the current CAs. Kubernetes adds new CAs to
+        // this ConfigMap, but never removes old ones.
         const object = ["--namespace", "kube-system", "configmap", "extension-apiserver-authentication"];
         await client.kubectl(["patch", ...object, "--patch", JSON.stringify({ data })]);
         // Restart the addons after an etcd restore too: their pods may have loaded an outdated CA from the restored
@@ -47,7 +47,9 @@ async function waitUntilPublished(client: AdminClient, bundle: string): Promise<
             return;
         }
         if (isLast) {
-            throw new Error("kube-controller-manager has not updated kube-root-ca.crt; run npm run status");
+            throw new Error(
+                "timed out waiting for kube-controller-manager to write the current CAs to the ConfigMap kube-system/kube-root-ca.crt; run npm run status",
+            );
         }
     }
 }
@@ -59,8 +61,8 @@ async function restartAddons(client: AdminClient, addons: readonly string[], now
         "--all-namespaces",
         "--show-managed-fields",
     );
-    // Like `kubectl rollout restart`, but with one timestamp for all workloads. The node-dns DaemonSet copies its pod
-    // template from the CoreDNS Deployment, so both need the same timestamp.
+    // Like `kubectl rollout restart`, but with one timestamp for all workloads. CoreDNS runs as both a Deployment and a
+    // DaemonSet, and different timestamps would make their pod templates drift apart.
     const metadata = { annotations: { "kubectl.kubernetes.io/restartedAt": now } };
     const patch = [
         "--field-manager",

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Records the desired size of each node pool in a ConfigMap, which is checked before a node is removed.
+# Records the configured nodes and pool sizes in a ConfigMap, which is checked before a node is removed.
 # POOLS: one "name count maxUnavailable" entry per pool.
-# PLACES: the default names of all configured nodes, such as worker-1.
-# NETWORKING: the immutable network fields of kubeadm's ClusterConfiguration.
-# NAMES: each custom node name with its default name, such as "db-a=worker-1".
+# PLACES: the default names of all configured nodes, such as "worker-1".
+# NAMES: one CUSTOM_NAME=DEFAULT_NAME entry per node with a custom name, such as "db-a=worker-1".
+# NETWORKING: the configured subnets and DNS domain. The script fails if the running cluster has different ones.
 : "${POOLS[@]:?}" "${PLACES[@]:?}" "${NETWORKING[@]-}" "${NAMES[@]-}"
 
 main() {
@@ -26,9 +26,8 @@ $(pool_lines)
 RECORD
 }
 
-# with_earlier_names OLD_ENTRIES: prints the configured custom node names, as entries such as "db-a=worker-1".
-# Also keeps the OLD_ENTRIES of nodes that are no longer configured: the script that removes such a node needs its
-# default name to find its pool.
+# with_earlier_names OLD_ENTRIES: prints NAMES, plus the old entries of nodes that are no longer configured.
+# Removing such a node still needs its entry: "db-a=worker-1" shows that db-a is in the pool "worker".
 with_earlier_names() {
   local entry entries=("${NAMES[@]}")
   for entry in $1; do

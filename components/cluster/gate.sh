@@ -30,10 +30,10 @@ refuse_downgrade() {
 }
 
 # Whether all kubelets and API servers run KUBERNETES_VERSION or older.
-# Autoscaled nodes are ignored, because they keep their newer version when an older etcd snapshot is restored. Ignoring
-# them cannot hide a half-finished upgrade, because they are upgraded after the other nodes.
+# Ignores autoscaled nodes, which can still run a newer version after an older etcd snapshot is restored.
 nothing_is_newer() {
   local kubelets servers
+  # Autoscaled nodes are upgraded last, so skipping them cannot hide a half-finished upgrade.
   kubelets=$(kubectl get nodes --selector '!pulumi-kubeadm/pool' \
     --output jsonpath='{range .items[*]}the kubelet of {.metadata.name} {.status.nodeInfo.kubeletVersion}{"\n"}{end}') || return 1
   servers=$(kubectl --namespace kube-system get pods --selector component=kube-apiserver,tier=control-plane \
@@ -72,8 +72,8 @@ refuse_skipped_minor() {
       "set kubernetesVersion to a release of 1.$((oldest + 1)), and run \`pulumi up\` without --target"
 }
 
-# Whether an upgrade is pending, that is, any kubelet runs a version other than KUBERNETES_VERSION. Pulumi also reruns
-# this script when only the SSH connection changes, for example after the load balancer is replaced.
+# Whether any kubelet runs a version other than KUBERNETES_VERSION. This check is needed because Pulumi also reruns the
+# script without an upgrade, for example when replacing the load balancer changes the SSH connection.
 is_upgrade() {
   local versions
   versions=$(kubectl get nodes --output jsonpath='{range .items[*]}{.status.nodeInfo.kubeletVersion}{"\n"}{end}') || return 0

@@ -89,7 +89,10 @@ function workerPools(args: PhaseArgs): WorkerPool[] {
         });
 }
 
-/** Returns when this machine was allowed to join the cluster: the saved time, or the current time for a new machine. */
+/**
+ * Returns the machine's ID and the time when it was added to the cluster. For a new machine, that is the start time of
+ * the current `pulumi up`.
+ */
 export function admissionOfMachine(
     machine: Machine,
     { admissions, now, keyVersion }: ClusterArgs,

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Installs kubectl on the machine that manages the cluster: the load balancer, the bastion, or the host named `admin`.
+# Installs kubectl on the machine from which this program runs its kubectl commands.
+# That is the bastion on AWS. Elsewhere it is the load balancer or, if there is none, the host named `admin`.
 
 main() {
   one_at_a_time

@@ -6,19 +6,20 @@ import type { PhaseArgs } from "./clusterArgs";
 import type { Initialized } from "./initialize";
 import { logJoinProgress } from "./joinProgress";
 
-/** The Pulumi resources that must be complete before a node can join the cluster or be updated. */
+/** The Pulumi resources that nodes wait for before they join the cluster or are reconfigured. */
 export interface JoinOrder extends Omit<JoinArgs, "settlesAfter"> {
-    /** The resources to wait for before using kubectl. The resources in `dependsOn` already depend on these. */
+    /** The resources to wait for before using kubectl, such as `kubeadm init` and the load balancers. */
     readonly clusterSteps: readonly pulumi.Resource[];
-    /** The pre-upgrade checks. No node is disrupted until they have passed and external etcd has been updated. */
+    /** The resource that checks whether the cluster can be upgraded. No node is disrupted until the check passes. */
     readonly gate: pulumi.Resource;
+    /** The resources that update external etcd. Nodes are reconfigured only afterwards. Empty in a new cluster. */
     readonly runningEtcd: readonly pulumi.Resource[];
 }
 
 export interface JoinedNodes {
-    /** Depend on these resources to wait until all nodes are Ready. */
+    /** Resources that finish when all nodes are Ready. Use them in `dependsOn`. */
     readonly members: readonly pulumi.CustomResource[];
-    /** Each control plane's `kubeadm join` resource and each worker pool's rollout resource. */
+    /** The resources that join control planes and update worker pools. Replacing any of them reruns the DNS setup. */
     readonly changes: readonly pulumi.CustomResource[];
 }
 
@@ -31,9 +32,8 @@ export function joinAll(
     { controlPlanes, pools, isUpToDate }: Initialized,
     { gate, runningEtcd, removalMarker, clusterSteps, dependsOn }: JoinOrder,
 ): JoinedNodes {
-    // Returns the resources that a node waits for before it is reconfigured. `step` is a resource of the previous node,
-    // so nodes are reconfigured one after another. `step` is left out if `kubeadm init` just ran with the current
-    // configuration, because no node needs reconfiguring then.
+    // Reconfigure nodes one at a time, after the upgrade check and external etcd. If `kubeadm init` just ran with the
+    // current configuration (`isUpToDate`), there is nothing to reconfigure, so nodes do not wait for each other.
     const after = (step = gate) => [gate, ...runningEtcd, isUpToDate.then((isFinal) => (isFinal ? gate : step))];
     const joined = controlPlanes.map((node, index) => {
         const ahead = controlPlanes[index - 1];
@@ -41,8 +41,8 @@ export function joinAll(
         return node.join({ removalMarker, dependsOn: [...clusterSteps, ...dependsOn], settlesAfter });
     });
     const members = controlPlanes.flatMap(({ member }) => member ?? []);
-    // Install admit.sh, the script that adds and removes Nodes, even if no workers are configured. This update may
-    // still have to remove the last worker.
+    // Upload the script that adds and removes workers to the machine that runs kubectl. Do so even with no workers
+    // configured, because this update may be removing the last one.
     const stored = storeAdmit(`${name}-worker-scripts`, context, { parent });
     const beforeWorkers = [...dependsOn, stored, context.admin.resource];
     const rollouts = pools.map((pool) =>

@@ -31,10 +31,9 @@ export function manageNodes(phase: PhaseArgs, kubectl: pulumi.Resource): Managed
     const { name, parent, config, platform, context, machines, exists } = phase;
     const balancers = loadBalancers(phase);
     platform.whenBalancing?.(balancers);
-    // The marker resource makes Pulumi skip node removal during an etcd restore (see `removalMarker`). In an existing
-    // cluster it must not depend on the machines, or there could be a cycle: a replacement machine waits for the old
-    // node's removal, which waits for the marker.
+    // Depend on the machines only in a new cluster. Later, replacing a machine could create a dependency cycle.
     const markerDependencies = exists ? [] : platform.machines.map(({ resource }) => resource);
+    // An etcd restore deletes this marker, which makes Pulumi skip draining the old nodes.
     const marker = removalMarker(`${name}-evictions`, phase.data, markerDependencies, { parent });
     const initialized = initialize(phase, marker);
     const { controlPlanes, etcd, record } = initialized;

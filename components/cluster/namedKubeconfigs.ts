@@ -41,9 +41,8 @@ export function namedKubeconfigs(
         name,
         user: pulumi.interpolate`kubeconfig:${name}:${idOf(name, "granted").hex}`,
     }));
-    // A kubeconfig's user name contains a RandomId. Replace that ID when the kubeconfig is removed. Otherwise, adding
-    // the kubeconfig back could reuse the user name, and the revoked certificate would work again. Deleting the
-    // RandomId is not enough, because a failed update skips deletions.
+    // A removed kubeconfig must never get its old user name back, or its old certificate would work again.
+    // So replace its RandomId instead of just deleting it: a failed update skips deletions.
     const revoked = [...existingResources]
         .flatMap((resource) => (resource.startsWith(idPrefix) ? resource.slice(idPrefix.length) : []))
         .filter((name) => !entries.some((entry) => entry.name === name))
@@ -99,7 +98,10 @@ function issueKubeconfig(
         );
 }
 
-/** Generates a new private key when the user name changes, because the previous user still has the old key. */
+/**
+ * Generates a new private key whenever `user` changes. Otherwise the holder of a revoked kubeconfig could use the old
+ * key with a reissued certificate.
+ */
 function newKeyFor(user: pulumi.Output<string>): pulumi.ResourceTransformation {
     // The user name is unknown if `pulumi up --target` skips creating its RandomId. Pass null in that case, because
     // Pulumi accepts an unknown `replacementTrigger` only in a preview.

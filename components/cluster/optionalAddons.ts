@@ -9,18 +9,18 @@ import { gatewayApiRelease, localPathRelease, metallbRelease } from "../addons/u
 import type { PhaseArgs } from "./clusterArgs";
 
 /**
- * Declares the optional addons, which are installed after all nodes have joined. Two groups install in parallel:
- * - The built-in addons.
- * - The user's charts and manifests, one at a time, starting after the built-in addon gateway-api.
- * Installing either group first could deadlock: a built-in addon may need the user's CNI chart, and a user's chart may
- * need the built-in local-path storage.
+ * Declares the optional addons, which are installed after all nodes have joined.
+ *
+ * The Gateway API CRDs, if enabled, are installed before the user's charts and manifests, which go one at a time.
+ * The other built-in addons are installed in parallel with the user's, because a fixed order could deadlock: a built-in
+ * addon may need the user's CNI chart, and a user's chart may need the built-in local-path storage.
  */
 export function optionalAddons(args: PhaseArgs, members: readonly pulumi.Resource[]): void {
     const { config, context, userReleases = [], existingResources, prefix = "" } = args;
     const builtIns = builtInAddons(config);
     const names = [...builtIns, ...userReleases.map(({ name }) => name)];
     const group = `${args.name}-addons`;
-    // If the stack had addons before, continue even if it has none now, so that the prune step uninstalls them.
+    // Return early only if the stack never had addons. Otherwise the code below must uninstall the old ones.
     if (names.length === 0 && existingResources?.has(group) !== true) {
         return;
     }

@@ -2,8 +2,8 @@ import type * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 
 /**
- * A marker resource that is replaced on every attempt to restore an etcd snapshot. All machines depend on it, so that a
- * restore rebuilds them.
+ * Declares a marker resource that stands for the cluster's etcd data. Every attempt to restore a snapshot replaces the
+ * marker. Other resources depend on the marker to order their own replacement after it.
  */
 export function clusterDataMarker(
     name: string,
@@ -18,16 +18,15 @@ export function clusterDataMarker(
 }
 
 /**
- * A marker resource that makes Pulumi skip draining and removing the old nodes during an etcd restore. The old cluster
- * is being discarded, and the machine that would run `kubectl drain` may be gone. It works as follows:
- * 1. A restore replaces the `clusterDataMarker` resource, whose value is an input of the removal marker.
- * 2. Pulumi therefore deletes the removal marker, before deleting any machine.
- * 3. Pulumi skips the node removal scripts, because their `deletedWith` option names the removal marker.
- * 4. Pulumi recreates the removal marker once the resources listed in `machines` exist.
+ * Declares a marker resource that an etcd restore deletes. Pass it as `deletedWith` to skip draining a node during a
+ * restore, when the machine that runs kubectl may be gone.
  */
 export function removalMarker(
     name: string,
+    // The result of `clusterDataMarker`. Its value must be an input of the removal marker, so that a restore deletes
+    // the removal marker before any machine. `dependsOn` would not be enough.
     data: random.RandomId,
+    // The machines to wait for before creating the resource.
     machines: readonly pulumi.Resource[],
     opts: pulumi.CustomResourceOptions,
 ): random.RandomId {

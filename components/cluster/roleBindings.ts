@@ -54,7 +54,10 @@ async function ensureNamespaces(grants: readonly Grant[], client: AdminClient): 
     }
 }
 
-/** A missing ClusterRole causes only a warning, because an addon may create it later in the same update. */
+/**
+ * Warns if a kubeconfig's ClusterRole does not exist. This is not an error, because an addon may create the role later
+ * in the same update.
+ */
 async function warnOfMissingRoles(grants: readonly Grant[], api: ClusterApi): Promise<void> {
     const names = [...new Set(grants.map(({ role }) => role))];
     const found = names.length === 0 ? [] : await api.list(`clusterroles.${apiGroup}`, ...names, "--ignore-not-found");

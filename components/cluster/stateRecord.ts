@@ -10,7 +10,7 @@ import type { Fingerprints } from "../pki/fingerprints";
 
 const recordState = new Script("components/cluster/record-state.sh", "kubectl.sh", "kubectl-once.sh");
 
-/** One version of a stack's configuration. */
+/** Identifies a version of the stack's configuration by a counter and a hash. */
 export interface Revision {
     /** A counter that increases with each `pulumi up` that changes the stack's configuration. */
     readonly serial: number;
@@ -35,14 +35,12 @@ export interface StateRecordArgs {
  * deleted.
  */
 export class StateRecord extends pulumi.ComponentResource {
-    /**
-     * Whether the new revision number (`serial`) was saved in the Pulumi state. False if Pulumi skipped the
-     * StateRecord, for example because of `--target`.
-     */
+    /** Whether this record is up to date. False if Pulumi skipped it, for example because of `--target`. */
     readonly isCurrent: Promise<boolean>;
     /**
-     * The only resource that the `kubeconfig` output depends on. It is created after the rest of the cluster. Because
-     * it is never replaced, it cannot cause Pulumi to replace a provider that uses the kubeconfig.
+     * A resource that is created after the rest of the cluster and is never replaced.
+     * The `kubeconfig` output depends only on this resource, because replacing a dependency could make Pulumi replace
+     * the user's Kubernetes provider too.
      */
     readonly anchor: pulumi.Resource;
 
@@ -51,8 +49,8 @@ export class StateRecord extends pulumi.ComponentResource {
         super("kubeadm:index:StateRecord", name, { deletionProtection }, opts);
 
         const id = new random.RandomId(`${name}-id`, { byteLength: 8 }, { parent: this });
-        // Store the revision number in the Pulumi state first, and in the cluster second. Otherwise an interrupted
-        // `pulumi up` could make the Pulumi state look outdated.
+        // Save `serial` in the Pulumi state before writing it to the cluster. In the opposite order, an interruption
+        // would make the Pulumi state look outdated, and the next update would be refused.
         const revision = new pulumi.Stash(
             `${name}-revision`,
             { input: { serial, digest } },

@@ -4,7 +4,7 @@ import { readScript, type Value } from "../machine/script";
 /** The script that takes an etcd snapshot. It is installed on each machine that runs an etcd member. */
 const snapshotScript = readScript("components/etcd/etcd-snapshot.sh").trimEnd();
 
-/** The input variables for backup.sh, if the machine runs an etcd member. */
+/** Builds the input variables of backup.sh for machines that run etcd. Other machines use `noBackup` instead. */
 export function backupValues({ every, keep }: EtcdSnapshots): Readonly<Record<string, Value>> {
     const minutes = minutesOf(every);
     return {
@@ -15,7 +15,7 @@ export function backupValues({ every, keep }: EtcdSnapshots): Readonly<Record<st
     };
 }
 
-/** The input variables for backup.sh, if the machine does not run an etcd member. */
+/** Empty input variables for backup.sh. Used on machines that do not run etcd, and so take no snapshots. */
 export const noBackup: Readonly<Record<string, Value>> = {
     SNAPSHOT_SCRIPT: "",
     SNAPSHOT_CALENDAR: "",

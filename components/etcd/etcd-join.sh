@@ -27,7 +27,8 @@ main() {
   etcdctl put "pulumi-kubeadm/machines/$NODE" "$IDENTITY" >/dev/null
 }
 
-# Deletes any data that an earlier etcd member left on this machine. The new member would not start with that data.
+# Deletes the data of an earlier etcd member, because the new member would not start with it.
+# Fails instead if there is no record that pulumi-kubeadm created the data.
 clear_data() {
   [[ ! -e $data_folder/member || -e $member_record ]] ||
     fail "$data_folder has data, and there is no record that pulumi-kubeadm created this data" \

@@ -23,7 +23,7 @@ main() {
   install_etcd_programs etcd etcdctl etcdutl
   place_certificates
   place_unit
-  # Restart a member that is failing to start, so that it uses the new files.
+  # If etcd is stuck starting, restart it with the new files. This line is never reached for a running member.
   systemctl --no-block try-restart etcd
   clear_fetched
 }

@@ -73,8 +73,8 @@ export interface EtcdArgs {
     /** Whether an earlier `pulumi up` has finished creating this etcd cluster. */
     readonly exists: boolean;
     /**
-     * Makes Pulumi skip the removal of etcd members during a snapshot restore, which discards the old etcd cluster. The
-     * restore deletes this marker, and each member's join resource has `deletedWith: removalMarker`.
+     * A placeholder resource that Pulumi deletes when a snapshot restore discards the old etcd cluster. The resources
+     * that remove etcd members name it in `deletedWith`, so Pulumi skips their delete scripts during a restore.
      */
     readonly removalMarker: pulumi.Resource;
     /** The name of the Pulumi resource that copies the snapshot to the machine during a restore. */

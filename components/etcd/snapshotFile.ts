@@ -19,8 +19,9 @@ export const noSnapshot: Snapshot = { file: "", checksum: "", problems: [] };
 
 /** The size in bytes of the hash that etcd appends to the database. */
 const hashSize = 32;
-/** An etcd database's size is a multiple of 512 bytes. The minimum size is two pages of 4096 bytes. */
+/** An etcd database's size is a multiple of this many bytes, whatever page size the database uses. */
 const pageUnit = 512;
+/** The minimum size in bytes of an etcd database: two pages. */
 const smallest = 2 * 4096;
 /** The magic number of a bbolt database, which follows the header of the first page. */
 const magic = { offset: 16, bytes: Buffer.from([0xed, 0xda, 0x0c, 0xed]) };
@@ -88,8 +89,10 @@ async function expectedChecksum(file: string): Promise<string> {
 }
 
 /**
- * A snapshot file is a database followed by its SHA-256. Returns that stored hash (`written`), and the computed hashes
- * of the database and of the whole file.
+ * Returns three SHA-256 hashes of a snapshot file, which consists of a database and an appended hash:
+ * - `whole`: computed over the whole file
+ * - `database`: computed over the database only
+ * - `written`: the hash that etcd appended
  */
 async function hashes(file: string, databaseSize: number): Promise<Record<"whole" | "database" | "written", string>> {
     const hash = createHash("sha256");

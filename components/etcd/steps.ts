@@ -150,7 +150,7 @@ export function admitValues(args: MemberArgs): Values {
     return { ...joinValues(args), ...clientValues(args.context.pki, args.endpoints) };
 }
 
-/** The script variables that let etcdctl connect to etcd: the endpoints and the client credentials. */
+/** The input variables for any script that connects to external etcd: the endpoints and the client credentials. */
 export function clientValues(identity: Pki, endpoints: pulumi.Output<string[]>): Values {
     return {
         ETCD_ENDPOINTS: endpoints,

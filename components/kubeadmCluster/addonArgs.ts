@@ -20,8 +20,8 @@ const placeholders: readonly (readonly [RegExp, unknown])[] = [
 ];
 
 /**
- * Substitutes placeholders for argument values that are unknown during a preview. If those values were omitted, the
- * preview would show their addons as removed. Throws if an unknown value has no entry in `placeholders`.
+ * Replaces unknown Pulumi outputs in the addon arguments with placeholders during a preview. Without placeholders, the
+ * preview would show those addons as removed. Throws if an unknown field has no placeholder.
  */
 export function knownAddonArgs(subject: string, args: Readonly<Record<string, unknown>>): Record<string, unknown> {
     const problems: string[] = [];
@@ -30,7 +30,7 @@ export function knownAddonArgs(subject: string, args: Readonly<Record<string, un
             const [, standIn] = placeholders.find(([pattern]) => pattern.test(path)) ?? [];
             if (standIn === undefined) {
                 problems.push(
-                    `${path}: must be known during the preview; use Pulumi outputs only for individual fields, such as a chart's values, a manifest's yaml or an entry of addonSecrets`,
+                    `${path}: must be known during the preview; use a plain value, or create the resource that provides the value in an earlier update`,
                 );
             }
             return typeof standIn === "function" ? (standIn as (path: string) => string)(path) : standIn;

@@ -61,16 +61,13 @@ export function configOf(name: string, args: Args, before?: ClusterFacts): Clust
     );
 }
 
+// Dummy credentials that let a preview validate the configuration while the real values are unknown until `pulumi up`.
 const placeholderLogin = { accessKeyId: "known by the update", secretAccessKey: "known by the update" };
 const placeholderKey = "-----BEGIN PRIVATE KEY-----\nknown by the update\n-----END PRIVATE KEY-----\n";
 
 /**
  * Replaces unknown host fields with placeholders, so that `hosts` can be validated in a preview. An existing host keeps
  * its previous address as the placeholder.
- *
- * A host's `identity` is set to `pendingIdentity`, meaning that its machine is about to be created or replaced, if:
- * - its `identity` is unknown, or
- * - it has no `identity`, and its address or SSH host key is unknown.
  */
 function withPlaceholders(hosts: unknown, before: ClusterFacts | undefined): Args {
     return Object.fromEntries(
@@ -83,6 +80,8 @@ function withPlaceholders(hosts: unknown, before: ClusterFacts | undefined): Arg
             );
             const [address = `0.0.0.${index + 1}`] = before?.machines?.[name]?.split(" ") ?? [];
             const hostKey = `ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI${`knownByTheUpdate${index}`.padStart(43, "+")}`;
+            // The field `identity` changes when a server is rebuilt, so an unknown value means a new or rebuilt server.
+            // If the user did not set `identity`, judge by the address and SSH host key.
             const isPending =
                 !isMap(host) || pulumi.containsUnknowns(host["identity"] ?? [host["address"], host["hostKey"]]);
             const identity = isPending ? { identity: pendingIdentity } : {};
@@ -123,8 +122,8 @@ function knownFields(map: Args): Args {
 }
 
 /**
- * Derives the pool sizes from the machine names. For example, worker-1 and worker-3 give `workerNodes: 3` and
- * `withoutNodes: ["worker-2"]`.
+ * Derives the node count settings from the machine names. A pool's count is its highest machine number, and gaps go in
+ * `withoutNodes`. For example, worker-1 and worker-3 give `workerNodes: 3` and `withoutNodes: ["worker-2"]`.
  */
 function nodeCounts(args: Args, machines: readonly string[]): Args {
     const pools = isMap(args["workerPools"]) ? args["workerPools"] : {};

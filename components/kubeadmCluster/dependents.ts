@@ -1,7 +1,6 @@
 /*
- * Keeps the `kubeconfig` output from depending on the cluster's script resources. Pulumi reruns a script by deleting
- * and recreating its resource. If `kubeconfig` depended on that resource, Pulumi would also delete any Kubernetes
- * provider that uses `kubeconfig`, and everything deployed through that provider.
+ * Keeps the user's Kubernetes resources from depending on the cluster's setup scripts. Pulumi reruns a script by
+ * deleting and recreating it, which could also delete the script's dependents.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
@@ -13,8 +12,8 @@ export function secretDependingOnlyOn(anchor: pulumi.Resource, value: pulumi.Out
 }
 
 /**
- * Turns off `deleteBeforeReplace` for each `RemoteScript` that reruns by being replaced. In stacks deployed by older
- * pulumi-kubeadm releases, the user's resources depend on these scripts, so deleting a script would delete them too.
+ * Migrates stacks from older pulumi-kubeadm releases, in which the user's resources depend on the setup scripts.
+ * With `deleteBeforeReplace`, rerunning a script could delete those resources too.
  */
 export const rerunWithoutDeleting: pulumi.ResourceTransformation = ({ resource, props, opts }) =>
     resource instanceof RemoteScript && opts.replaceOnChanges?.includes("stdin") === true

@@ -68,8 +68,9 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         private readonly args: KubeadmClusterArgs,
         opts?: pulumi.ComponentResourceOptions,
     ) {
-        // Register no inputs, for two reasons: Pulumi would store them in plain text, and a component without inputs
-        // keeps its previous outputs when an update fails.
+        // Register no inputs, because Pulumi would store them in plain text.
+        // Also, if inputs changed and the update failed, Pulumi would drop this component's previous outputs. The next
+        // update needs those outputs to detect config changes.
         super(componentType, name, {}, opts);
         // Create a separate Pulumi output for each field. In a combined output, one secret would make all fields
         // secret.
@@ -172,8 +173,8 @@ export class KubeadmCluster extends pulumi.ComponentResource {
 }
 
 /**
- * Exposes the API server's version and extra flag names, for the policy pack to check before the machines exist.
- * Returns `{}` if those values are still unknown in a preview.
+ * Builds the component output `apiServer`, which lets Pulumi policies check the API server before the machines exist.
+ * Returns `{}` if its values are unknown in a preview.
  */
 function apiServerOutput(config: ClusterConfig, args: Readonly<Record<string, unknown>>): pulumi.Inputs {
     const sources = ["kubernetesVersion", "apiServerExtraArgs", "hardened", "encryptionKeyVersion"];

@@ -15,9 +15,14 @@ export interface MachineUserDataArgs {
     /** The key for SSH logins. Pass its private key as `hostsKey`. */
     loginKey: KeyPair;
     /**
-     * The version of the generated user data. Use 2 for new machines. In version 2, systemd-networkd does not delete
-     * pod routes, and sshd does not block the bastion's address after failed logins. Do not change the value for
-     * existing machines, because most clouds replace a machine whose user data changes. @default 1
+     * The version of the generated user data. Use 2 for new machines. Keep the value for existing machines, because
+     * most clouds replace a machine whose user data changes.
+     *
+     * Version 2 fixes two problems of version 1:
+     * - systemd-networkd deletes pod routes when it restarts.
+     * - sshd blocks the bastion's address after failed logins.
+     *
+     * @default 1
      */
     revision?: 1 | 2;
 }
@@ -28,9 +33,8 @@ const revisions = new Map([
 ]);
 
 /**
- * Returns cloud-init user data, which nearly all clouds and images accept. The new machine gets the given host key, a
- * user `admin` who logs in with `loginKey`, and the packages that a node needs. The result contains the private host
- * key, and is therefore a Pulumi secret.
+ * Returns cloud-init user data for a new node. It installs the SSH host key and the required packages, and creates the
+ * user `admin`, who logs in with `loginKey`. The result is a Pulumi secret, because it contains the private host key.
  */
 export function machineUserData({ name, hostKey, loginKey, revision = 1 }: MachineUserDataArgs): pulumi.Output<string> {
     const render = revisions.get(revision);

@@ -48,8 +48,8 @@ export interface MadeCluster {
     readonly isKnown: boolean;
     readonly anchor: StateRecord["anchor"];
     /**
-     * The key that encrypts etcd snapshots in S3. It stays an output after uploads are turned off, because the uploaded
-     * snapshots still need it. Secret.
+     * The secret stack output with the key that encrypts etcd snapshots in S3. It is kept after uploads are turned off,
+     * so that existing snapshots can still be decrypted.
      */
     readonly keyOutput: { readonly etcdSnapshotsKey?: pulumi.Output<string> };
     /**
@@ -174,7 +174,7 @@ async function isWholeUpdate(
     const isWhole = pulumi.runtime.isDryRun() || ((await record.isCurrent) && (await allRan()));
     if (!isWhole) {
         await advise(
-            "some of the cluster's resources were skipped, so the change is not recorded as complete; run pulumi up without --target or --exclude to complete it",
+            "some of the cluster's resources were skipped, so the change is not recorded as deployed and stays pending; run pulumi up without --target or --exclude to finish it",
             component,
         );
     }

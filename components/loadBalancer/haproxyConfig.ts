@@ -48,14 +48,15 @@ export function haproxyConfig(args: HaproxyConfigArgs): string {
     const [drain, ending] = servers.length > 1 ? [drainLine, " on-marked-down shutdown-sessions"] : ["", ""];
     const { global = "", defaults = "", frontend = "", backend = "", sections = "" } = args.settings;
     // Reasons for the settings below:
-    // - Client and server timeouts are long because watches last for hours.
+    // - `timeout client` and `timeout server` are long, because watches last for hours.
     // - `leastconn` rebalances connections after an API server restarts.
-    // - The connect timeout is short, and `redispatch` retries on another server. Both are needed because a server that
-    //   has just failed has the fewest connections, so `leastconn` prefers it until it is marked down.
-    // - Checks tolerate a slow server, because marking it down would move all its clients to the other servers. TCP
-    //   timeouts detect a dead server instead.
-    // - `timeout check` is unset because it would limit a check's TLS handshake to `timeout connect`.
-    // - `verifyhost` identifies an API server: no other certificate from the CA has the name kubernetes.default.svc.
+    // - `timeout connect` and `redispatch` retry quickly on another server. This matters because `leastconn` prefers a
+    //   server that has just failed and lost its connections.
+    // - Health checks tolerate a slow server, because marking it down would move all its clients to the other servers.
+    // - `tcp-ut` detects a dead machine. Unlike a slow server, a dead machine does not acknowledge TCP packets.
+    // - `verifyhost` names kubernetes.default.svc, because only API server certificates have that name.
+    //
+    // Do not add `timeout check`: HAProxy would then allow only 500 ms for a health check's TLS handshake.
     return `global${extraLines(globalLines.filter(isNotIn(global)).join("\n"))}${extraLines(global)}
 
 defaults

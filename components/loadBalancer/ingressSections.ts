@@ -11,8 +11,8 @@ export interface IngressBackends {
 export function ingressSections({ nodes, maxConnections }: IngressBackends): string {
     // Reasons for the settings below:
     // - The idle timeouts are just above Traefik's 180 s, so that Traefik closes idle connections cleanly.
-    // - `retries` is high because a reloaded HAProxy assumes that every node runs Traefik, until health checks finish.
-    // - Connections to a node that is marked down stay open, so that a terminating Traefik pod can finish its requests.
+    // - `retries` is high, because just after a reload HAProxy also tries nodes that do not run Traefik.
+    // - `on-marked-down shutdown-sessions` is left out, so that a terminating Traefik pod can finish its requests.
     const section = (scheme: "http" | "https", health: (name: string) => string): string => `
 listen ingress-${scheme}
     bind *:${ingressPorts[scheme]}

@@ -39,8 +39,8 @@ main() {
   record_files "$config_file" "$CA_FILE"
 }
 
-# Prints haproxy.cfg for the installed HAProxy version. The rule that drains a stopping API server needs HAProxy 2.4, so
-# it is omitted for older versions. Without the rule, HAProxy marks a stopping API server as down.
+# Prints haproxy.cfg, without the `http-check expect` rule if HAProxy is older than 2.4 and does not support it.
+# Without that rule, HAProxy closes the connections of a stopping API server instead of letting its requests finish.
 config_for_version() {
   case $(haproxy -v 2>&1) in
     *"Proxy version 2."[0-3].*) sed '/^ *http-check expect error-status L7OKC /d' <<<"$HAPROXY_CONFIG" ;;

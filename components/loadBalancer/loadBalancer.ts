@@ -16,7 +16,7 @@ export interface LoadBalancerArgs {
     /** Extra lines for haproxy.cfg. */
     readonly settings: HaproxySettings;
     readonly hasHealthEndpoint: boolean;
-    /** Undefined if ingress is off. */
+    /** The nodes that receive HTTP and HTTPS traffic, and the connection limit per port. Undefined without Traefik. */
     readonly ingress?: { readonly nodes: readonly Machine[]; readonly maxConnections: number } | undefined;
     /** The proxy for installing packages. */
     readonly httpProxy?: HttpProxy | undefined;

@@ -5,7 +5,10 @@ import type { Values } from "./remoteScript";
 export interface Downloads {
     /** Base URL of the mirror that replaces all upstream sites; empty to download from upstream. */
     readonly mirror: string;
-    /** Whether `mirror` is a file:// folder that stays mounted on the machine, so that its files need not be copied. */
+    /**
+     * Whether `mirror` is a local folder that stays mounted for as long as the machine exists. If so, binaries are
+     * installed as symlinks into that folder instead of as copies.
+     */
     readonly mirrorStays: boolean;
     /**
      * The files that machines can download. Each entry has five fields: name, architecture, URL path, SHA-256 ("-" if

@@ -17,12 +17,7 @@ export interface InitRecordArgs extends Pick<RemoteScriptArgs, "script" | "value
     readonly origin?: string;
 }
 
-/**
- * Declares the resource that initializes the cluster or etcd, exactly once.
- *
- * Once initialization is done, the resource has no `dependsOn`. Machines that join later depend on this resource,
- * directly or through other machines, so depending on one of them would create a cycle.
- */
+/** Declares the resource that initializes the cluster or etcd, exactly once. */
 export function initRecord(
     name: string,
     { what, machine, admin, after, origin, script, values, limitSeconds }: InitRecordArgs,
@@ -40,6 +35,8 @@ export function initRecord(
             limitSeconds,
         },
         pulumi.mergeOptions(opts, {
+            // Drop the dependencies on machines once the script has run. A machine that is added or replaced later
+            // depends on this resource, so keeping them would create a cycle.
             dependsOn: exists ? [] : [...after],
             // Do not initialize again when the machine that ran the init script is changed or replaced.
             ignoreChanges: ["connection", "create", "update", "stdin"],

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Prevents a second initialization of the cluster, by always failing with an explanation.
-# Once the cluster exists, initRecord.ts declares the init resource with this script instead of the real init script.
-# Pulumi runs it only if that resource has gone missing from the Pulumi state.
+# Fails with advice, so that an existing cluster is not initialized a second time.
+# It runs only if the resource that initialized the cluster is missing from the Pulumi state.
 
 main() {
   phase "checking whether the Pulumi state records the cluster's initialization"

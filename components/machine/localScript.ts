@@ -17,8 +17,9 @@ export interface LocalScriptArgs {
      */
     readonly onUpdate?: "run";
     /**
-     * If true, the `delete` action uses the current `script` and `values`, not those the resource was created with.
-     * As a side effect, changing either input clears `stdout`, although the script does not run. @default false
+     * If true, deleting the resource runs the latest `script` and `values`, not those it was created with.
+     * As a side effect, changing either of them clears the output `stdout`.
+     * @default false
      */
     readonly deletesWithLatest?: boolean;
     /**
@@ -47,8 +48,8 @@ export class LocalScript extends local.Command {
             },
             pulumi.mergeOptions(opts, {
                 deleteBeforeReplace: args.surges !== true,
-                // Preserve `stdout` by ignoring changes to the script and its values. Otherwise Pulumi would run the
-                // no-op `update` command and save its empty output. A replacement still uses the latest inputs.
+                // By default, ignore changes to the script, because an update would erase the output of its first run.
+                // A replacement still uses the latest inputs.
                 ignoreChanges:
                     args.deletesWithLatest === true || args.onUpdate === "run"
                         ? []

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Runs a script on a machine over SSH, from the user's computer.
-# $CLAIM holds the script, gzipped and in base64. The `delete` action succeeds even if the machine is unreachable, so
-# that a dead machine can be replaced.
+# Runs a remote script on a machine over SSH, from the user's computer.
+# Usage: over-ssh.sh create|update|delete. The argument is passed on to the remote script.
+# With `delete`, an unreachable machine is not an error, so that a dead machine can be replaced.
+# CLAIM holds the remote script, gzipped and in base64.
 : "${CLAIM:?}" "${reported:?}"
 
 # The exit code of ssh for any connection or authentication error.
@@ -35,15 +36,16 @@ main() {
   fi
 }
 
-# is_agent_rejected OUTPUT: whether the machine answered, but the login with the user's SSH agent failed. Such a machine
-# may still be running, so the `delete` action must not skip it as unreachable.
+# is_agent_rejected OUTPUT: whether the machine answered, but the login with the user's SSH agent failed.
+# Such a machine must not count as unreachable, or `delete` would skip its cleanup.
 is_agent_rejected() {
   [[ -z $LOGIN_KEY ]] &&
     [[ $1 == *"Permission denied ("* || $1 == *"authentication failures"* || $1 == *"signing failed"* ]]
 }
 
-# run_remotely ACTION: runs the encoded script ($CLAIM) on the machine. Clears the ERR trap, which bash 3.2 would run
-# even if the caller handles the failure. Call this function in a subshell, so that the caller keeps its trap.
+# run_remotely create|update|delete: runs the remote script on the machine, with the given argument.
+# Clears the ERR trap, because bash 3.2 would run the trap even for a failure that the caller handles.
+# Call this function in a subshell, so that the caller keeps its trap.
 run_remotely() {
   trap - ERR
   on_machine "base64 --decode | gunzip | sudo --non-interactive timeout --kill-after=10 900 bash -s -- $1" \

@@ -32,12 +32,11 @@ export class ProgramStep extends local.Command {
     constructor(name: string, args: ProgramStepArgs, opts: pulumi.CustomResourceOptions) {
         const { server, run, triggers, reads, ...inputs } = args;
         const none = (): pulumi.Resource[] => [];
-        // Delay this resource until `reads` has resolved: Pulumi awaits promises in `dependsOn`. Keep the promise
-        // inside an array. With a bare promise, Pulumi deep-scans all dependencies for unknown values, which takes
-        // quadratic time in the number of workers.
+        // Wait for the Outputs in `reads` by adding a promise to `dependsOn`.
+        // Keep the promise inside an array. Otherwise Pulumi searches the whole resource graph, which is slow.
         const dependsOn = [resolveOutputs(reads).then(none, none)] as unknown as pulumi.Resource[];
-        // The Pulumi SDK keeps its runtime state in the async context. `server` calls the handler from a socket
-        // callback, which would lose that context without `bind`.
+        // The Pulumi SDK keeps its state in Node's AsyncLocalStorage. The handler is called from a socket callback,
+        // where that state would be missing without `bind`.
         const handler = AsyncResource.bind((stop: AbortController) => whileEngineRuns(run, stop));
         super(
             name,
@@ -51,7 +50,7 @@ export class ProgramStep extends local.Command {
         resolveOutputs(this.urn).then(finish, finish);
     }
 
-    /** Whether `run` has been called with the current inputs. False if Pulumi skipped this resource. */
+    /** Whether this resource is up to date. False if Pulumi skipped a change to it, for example due to `--target`. */
     async ranAsDescribed(): Promise<boolean> {
         const ran = await resolveOutputs([this.triggers, this.stdin]).catch(() => undefined);
         return !pulumi.containsUnknowns(ran) && isDeepStrictEqual(ran, await resolveOutputs(this.desired));

@@ -34,19 +34,18 @@ export interface RemoteScriptArgs {
 }
 
 /**
- * A Pulumi resource that runs a script on a machine over SSH, with sudo. The command line is constant; the script and
- * its values, including secrets, are sent on stdin.
+ * A Pulumi resource that runs a script on a machine over SSH, with sudo. The script and its input variables are sent on
+ * stdin, so secrets never appear on the command line.
  */
 export class RemoteScript extends remote.Command {
-    /** The `stdin` input: the compressed script and its variables. `ranAsDescribed` compares it with what last ran. */
+    /** The `stdin` input. It differs from the `stdin` output if Pulumi skipped this resource, as with `--target`. */
     private readonly desiredStdin: pulumi.Output<string>;
 
     constructor(name: string, args: RemoteScriptArgs, opts: pulumi.CustomResourceOptions) {
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
         const stdin = pulumi.secret(stdinOf(args));
         const followed = args.follows === undefined ? [] : [args.follows];
-        // If `args.follows` is set, the triggers are marked secret below. That only keeps previews short: Pulumi shows
-        // a changed secret as one line. The `hideDiffs` option does not help: Pulumi would print all other inputs.
+        // Use the ID of `args.follows` as a trigger, so that replacing that resource reruns this script.
         const triggers = [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== "");
         super(
             name,
@@ -56,14 +55,16 @@ export class RemoteScript extends remote.Command {
                 update: args.onUpdate === "run" ? commandLine("update", args.limitSeconds) : nothing,
                 ...(args.onDelete === "run" ? { delete: commandLine("delete", args.limitSeconds) } : {}),
                 stdin,
+                // Marked secret only to shorten previews: Pulumi shows a changed secret as one line.
+                // The `hideDiffs` option would not help, because Pulumi then prints all the other inputs.
                 triggers: followed.length === 0 ? triggers : pulumi.secret(triggers),
                 addPreviousOutputInEnv: false,
             },
             pulumi.mergeOptions(opts, {
                 dependsOn: followed,
-                // Rerun a changed script by replacing the resource instead of updating it. A failed update would leave
-                // the old inputs in the state. If the user then reverted the change, Pulumi would see no diff and would
-                // not repair the machine. A failed replacement leaves nothing in the state, so the script runs again.
+                // Rerun a changed script by deleting and recreating the resource, so that a failed run is always
+                // retried. A failed in-place update would keep the old inputs in the state. If the user then reverted
+                // the change, Pulumi would see no diff and leave the machine half changed.
                 replaceOnChanges: [
                     ...(replacesOnChange ? ["stdin"] : []),
                     ...(followed.length === 0 ? [] : ["triggers"]),
@@ -77,8 +78,8 @@ export class RemoteScript extends remote.Command {
     }
 
     /**
-     * Whether the current script has run with the current values. False if Pulumi skipped this resource, or if
-     * `ignoreChanges` kept an older script or older values.
+     * Whether the last run used the current script and variables. False if Pulumi skipped a change, for example because
+     * of `--target` or `ignoreChanges`.
      */
     async ranAsDescribed(): Promise<boolean> {
         const [ran, desired] = await Promise.all([

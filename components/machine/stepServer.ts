@@ -19,8 +19,8 @@ import { quote } from "./script";
 type Handler = (stop: AbortController) => Promise<string>;
 
 /**
- * The socket client that each `local.Command` resource runs. The server replies with a one-digit exit code, followed by
- * the output.
+ * A Node.js script that a `local.Command` runs to call a function in this Pulumi program, over a Unix socket.
+ * The reply is a one-digit exit code, followed by the text to print.
  */
 const client = `let reply = "";
 require("node:net").connect(process.argv[1])
@@ -33,12 +33,15 @@ require("node:net").connect(process.argv[1])
   })
   .write(process.argv[2] + "\\n");`;
 
-/** The maximum length of TMPDIR that keeps the full socket path within macOS's limit of 103 bytes. */
+/**
+ * The longest TMPDIR, in bytes, that can hold a Unix socket. macOS limits a socket's path to 103 bytes, and the
+ * subfolder and file name need about 30 of them.
+ */
 const longestSocketFolder = 70;
 
 /**
- * A Unix socket server through which the shell command of a `local.Command` calls back into this Pulumi program. `add`
- * registers a TypeScript function to call. The server closes when the last function is removed.
+ * A Unix socket server that lets a `local.Command` resource call a TypeScript function in this Pulumi program.
+ * Register each function with `add`, and unregister it with `remove`. The server closes when no function is left.
  */
 export class StepServer {
     private readonly handlers = new Map<string, Handler>();
@@ -56,12 +59,10 @@ export class StepServer {
         });
     }
 
-    /**
-     * Registers `handler`, and returns a shell command that asks this server to run it. The command's text is the same
-     * on every computer, so that it causes no Pulumi diff.
-     */
+    /** Registers `handler`, and returns a shell command that calls it. */
     add(name: string, handler: Handler): pulumi.Output<string> {
         this.handlers.set(name, handler);
+        // Leave TMPDIR and the user ID for the shell to expand, so that the command is the same on every computer.
         return this.id.apply((id) => `sh "\${TMPDIR:-/tmp}/pulumi-kubeadm-$(id -u)/${id}" ${quote(name)}`);
     }
 
@@ -90,13 +91,13 @@ export class StepServer {
             server.close();
             rmSync(folder, { recursive: true, force: true });
             try {
-                // Delete the launcher script only if it is unchanged. If this process outlived the Pulumi engine, a
-                // later `pulumi up` may have written its own script to the same path.
+                // Delete the file only if it still holds what this process wrote. This process can outlive its
+                // `pulumi up`, and a later `pulumi up` writes to the same path.
                 if (readFileSync(launcher, "utf8") === text) {
                     rmSync(launcher);
                 }
             } catch {
-                // The launcher script is already gone, because a later `pulumi up` deleted it.
+                // The launcher file is already gone.
             }
         };
         process.on("exit", close);
@@ -107,7 +108,7 @@ export class StepServer {
         const stop = new AbortController();
         connection.on("error", () => undefined);
         connection.on("close", () => {
-            stop.abort(new Error("stopped, because Pulumi canceled the step"));
+            stop.abort(new Error("stopped, because Pulumi canceled the operation on this resource"));
         });
         connection.once("data", (line) => {
             const name = line.toString().slice(0, -1);
@@ -121,8 +122,8 @@ export class StepServer {
 }
 
 /**
- * Creates the folder for the scripts that connect to the StepServer's socket. The folder's name is predictable, so this
- * also checks that no other user controls it.
+ * Creates a folder under `root` that only the current user can access, and returns its path.
+ * For security, rejects an existing folder that another user owns or can access.
  */
 export function privateFolder(root: string): string {
     const user = process.geteuid?.() ?? 0;
@@ -130,7 +131,9 @@ export function privateFolder(root: string): string {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     const stats = lstatSync(folder);
     if (!stats.isDirectory() || stats.uid !== user || (stats.mode & 0o077) !== 0) {
-        throw new pulumi.RunError(`${folder} must be a folder that only you can access; delete it, or set TMPDIR`);
+        throw new pulumi.RunError(
+            `${folder} must be a temp folder that only you can access; delete it, or set TMPDIR to another path`,
+        );
     }
     return folder;
 }

@@ -43,8 +43,8 @@ async function checkFiles(config: ClusterConfig, architectures?: readonly Archit
         const lines = neededFiles(config, architectures ?? architecturesOf(config, listed)).map(async ({ path }) => {
             const answer = await request(`${mirror}/${path}`, { isHead: true });
             const line = `mirror: ${path} is missing in ${maskCredentials(mirror)}`;
-            // S3 returns 403 for a missing file if the caller may not list the bucket. So treat a 403 as "missing",
-            // unless the mirror's SHA256SUMS lists the file.
+            // Count a 403 as "missing": S3 returns 403 for a missing file if the caller may not list the bucket.
+            // A file listed in SHA256SUMS should exist, so its 403 is reported as an access error instead.
             if ((answer.status === 403 && !listed.includes(path)) || !isFound(answer)) {
                 return [line];
             }

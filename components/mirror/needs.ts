@@ -85,8 +85,8 @@ export function neededImages(config: ClusterConfig): NeededImage[] {
             /^([^/]+)\/([^:]+):([^@]+)(?:@(.+))?$/.exec(pulledAs) ?? [];
         const mirrors = config.registryMirrors[registry] ?? config.registryMirrors[defaultRegistry] ?? [];
         const image = { name, registry, repository, tag, digest, mirrors };
-        // If `imageRepository` names a registry without mirrors, check the image at https://REGISTRY. Skip docker.io,
-        // whose API is on another host, and localhost, which refers to the node rather than the user's computer.
+        // If a custom `imageRepository` has no mirrors, check for its images in the registry itself.
+        // Skip localhost, because the check does not run on the node. Skip docker.io, whose API is on another host.
         const isDirect = mirrors.length === 0 && !/^(docker\.io|localhost|127\.[\d.]+)(:|$)/.test(registry);
         return pulledAs === name
             ? image

@@ -35,12 +35,10 @@ export async function hasImage(registry: Registry, image: NeededImage): Promise<
     return isFound(await requestManifest(registry, image));
 }
 
-/**
- * Whether an image appears to be missing from a mirror. Access errors are treated like a 404: for a repository that
- * does not exist yet, Quay answers 401 and Artifactory may answer 403.
- */
+/** Whether an image appears to be missing from a mirror. */
 export async function mayLackImage(registry: Registry, image: NeededImage): Promise<boolean> {
     const response = await requestManifest(registry, image);
+    // For a repository that does not exist yet, Artifactory may answer 403, and Quay answers 401 despite a token.
     return response.status === 403 || (response.status === 401 && response.hasToken) || !isFound(response);
 }
 
@@ -61,7 +59,8 @@ async function requestManifest(registry: Registry, image: NeededImage): Promise<
  * https://distribution.github.io/distribution/spec/auth/token/
  */
 async function authorization({ api, ca, login }: Registry, responseHeaders: string): Promise<string[]> {
-    // After a redirect, send no credentials: the challenge may come from another server.
+    // Send no credentials if the request was redirected. The 401 response may then come from another server, which
+    // could name any token server to receive the credentials.
     const basic = login === undefined || /^location:/im.test(responseHeaders) ? [] : [`Authorization: Basic ${login}`];
     const [, challenge = ""] = /^www-authenticate: *bearer (.*)/im.exec(responseHeaders) ?? [];
     const fields = new Map(

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Lets a machine join: removes any leftovers of a previous node with the same name, then creates a bootstrap token.
 # With the argument `delete`, removes the node from the cluster instead.
-# ADMISSION is a timestamp that changes when a failed `pulumi up` is retried. Its only purpose is to make Pulumi rerun
-# this script, which renews the token.
+# ADMISSION is only a trigger. The Pulumi program sets it to a new timestamp when a failed `pulumi up` is retried.
+# Pulumi then reruns this script, which renews the token in case it has expired.
 : "${HAS_ETCD:?}" "${ADDRESS:?}" "${IDENTITY:?}" "${TOKEN_ID:?}" "${TOKEN_SECRET:?}" "${TOKEN_MINUTES:?}" "${ADMISSION:?}"
 
 main() {

@@ -7,8 +7,8 @@ const dockerHub = "registry-1.docker.io";
 const dockerHubNames = [dockerHub, "docker.io", "index.docker.io", "registry.hub.docker.com", "hub.docker.com"];
 
 /**
- * Renders registry credentials as containerd's per-registry `auth` settings, which containerd 2.4 will remove.
- * Values are quoted with JSON.stringify, whose output is also valid TOML.
+ * Renders registry credentials as `auth` sections of containerd's TOML configuration.
+ * containerd 2.4 will drop support for these sections, so this must change before that upgrade.
  */
 export function loginSettings(logins: RegistryLogins): string {
     const hubLogin = dockerHubNames.map((name) => logins[name]).find((login) => login !== undefined);
@@ -16,6 +16,7 @@ export function loginSettings(logins: RegistryLogins): string {
         .map(([host, { username, password }]) =>
             [
                 `[plugins."io.containerd.cri.v1.images".registry.configs."${host}".auth]`,
+                // A JSON string is also a valid TOML string.
                 `username = ${JSON.stringify(username)}`,
                 `password = ${JSON.stringify(password)}`,
             ].join("\n"),

@@ -66,6 +66,7 @@ export interface NodeContext extends Downloads {
     readonly etcdSnapshots: EtcdSnapshots;
     /** Kubelet flags that the platform requires on every node. */
     readonly kubeletArgs: Readonly<Record<string, string>>;
+    /** Kubelet flags from the user's configuration, by machine or autoscaling pool. */
     readonly kubeletFlags: KubeletFlags;
     readonly credentialProvider: CredentialProvider | undefined;
     readonly pki: Pki;

@@ -18,9 +18,10 @@ import { needsServingCertificate, servingPatch } from "./serving";
 import { patchesOf } from "./steps";
 
 /**
- * Lets Pulumi policies check the YAML documents that nodes share, such as the KubeletConfiguration. Each document
- * becomes a component. Pass the returned Output as the nodes' `dependsOn`: the nodes then wait until the components are
- * registered, so a policy violation stops the update before the YAML reaches a node.
+ * Registers each shared YAML document, such as the KubeletConfiguration, as the input of a Pulumi component resource.
+ * Pulumi policies can then check the YAML.
+ *
+ * Pass the result as the nodes' `dependsOn`, so that a policy violation stops the update before any node changes.
  */
 export function declareDocuments(
     prefix: string,

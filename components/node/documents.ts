@@ -36,7 +36,7 @@ export function certSANs({
     ]);
 }
 
-/** kubeadm's JoinConfiguration without `discovery`, which holds the bootstrap token. */
+/** kubeadm's JoinConfiguration, safe to display: the `discovery` section with the secret token is left out. */
 export function joinDocument(args: JoiningArgs): pulumi.Output<string> {
     return registration(args).apply((node) => joinConfiguration({ ...node, role: args.role }));
 }

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # Drains a node before its kubelet or containerd is upgraded.
-# If no drain is needed, for example because the user reverted the version change, uncordons the node instead.
 : "${KUBERNETES_VERSION:?}" "${CONTAINERD_VERSION:?}" "${drained_mark:?}"
 
 readonly reason=$KUBERNETES_VERSION-containerd-$CONTAINERD_VERSION
@@ -15,6 +14,7 @@ main() {
     wait_for_pool_capacity
     drain_node "$reason"
   else
+    # An earlier run may have cordoned the node for an upgrade that the user has since reverted.
     uncordon_node
   fi
 }
@@ -36,7 +36,8 @@ wait_for_pool_capacity() {
   flock --unlock 8
 }
 
-# Cordons and annotates the node, unless the pool has reached maxUnavailable. pool_has_room counts the annotated nodes.
+# Cordons the node, unless the pool has reached maxUnavailable.
+# Also annotates the node as drained, so that other drains count it toward that limit.
 cordon_if_pool_has_room() {
   pool_has_room && mark_drained "$reason" && kubectl cordon "$NODE"
 }

@@ -5,8 +5,8 @@
 main() {
   one_at_a_time
   start_log join
-  # Bypass the HTTP proxy for cluster traffic. Workers simply set NO_PROXY to "*". Control planes cannot: kubeadm copies
-  # NO_PROXY into the static pods, which may need the proxy. So control planes list only the cluster's addresses.
+  # Set NO_PROXY, so that cluster traffic bypasses the HTTP proxy. Workers use "*". Control planes add only the
+  # cluster's addresses, because kubeadm copies NO_PROXY into the static pods, and those pods may need the proxy.
   if declare -F keep_cluster_off_proxy >/dev/null; then
     keep_cluster_off_proxy
   else
@@ -54,8 +54,8 @@ leave_cluster() {
     [[ $HAS_ETCD != true ]] || remove_member "https://$ADDRESS:2380" ||
       fail "the etcd member left by an interrupted join could not be removed" "the cluster does not answer" "repair the other control planes first"
   elif [[ -s /etc/kubernetes/kubelet.conf ]]; then
-    # kubeadm refuses to join while a Ready Node with the same name exists, and a kubelet is not allowed to delete its
-    # own Node. So wait for the Node to become NotReady. If the wait times out, try to join anyway.
+    # The kubelet was stopped above, so its Node will become NotReady. Wait for that, because kubeadm refuses to join
+    # while a Ready Node has the same name. The kubelet's credentials do not allow deleting the Node instead.
     wait_for 120 "the Node to be NotReady" own_node_is_not_ready || true
   fi
 }

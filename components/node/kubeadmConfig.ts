@@ -55,7 +55,7 @@ export interface Discovery {
     readonly token: string;
     /** `host:port` of the load balancer. */
     readonly apiServerEndpoint: string;
-    /** The hash of the CA's public key, in the form `sha256:<hex>`. */
+    /** The hashes of the trusted CA public keys, each in the form `sha256:<hex>`. */
     readonly caCertHashes: readonly string[];
 }
 
@@ -71,8 +71,8 @@ const timeouts = {
     tlsBootstrap: "5m0s",
 };
 
-// This dummy bootstrap token keeps `kubeadm init` from creating the default token, which lets nodes join for a day.
-// The dummy has no permissions.
+// By default, `kubeadm init` creates a bootstrap token that lets nodes join for a day.
+// To prevent that, give kubeadm this dummy token, which has no permissions.
 const unusedToken = {
     description: "Made by kubeadm init and not used.",
     ttl: "1m0s",

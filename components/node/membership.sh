@@ -6,8 +6,8 @@ ready_limit_seconds=300
 
 main() {
   one_at_a_time
-  # Pulumi passes `update` only when the SSH settings changed, so there is nothing to do. When this script or its
-  # variables change, Pulumi replaces the resource and passes `create`.
+  # Pulumi passes `update` only when the SSH settings have changed, and then there is nothing to do.
+  # Any change to this script or its variables reruns the script with `create`.
   [[ ${1:-} != update ]] || return 0
   wait_for_api
   phase "setting labels and taints"
@@ -31,8 +31,8 @@ reconcile_labels_and_taints() {
   change_set taint "$(printf '%s\n' "${TAINTS[@]}")" "$taints" "$present"
 }
 
-# Prints the node's name, the labels and taints that this script last set, the current taints, and the ID of the node's
-# machine.
+# Prints "name|labels|taints|current taints|machine ID" for the Node.
+# The labels, taints and machine ID come from annotations that this script wrote earlier.
 node_records() {
   local records of=.metadata.annotations.pulumi-kubeadm
   records=$(node_field "{.metadata.name}|{$of/labels}|{$of/taints}|{range .spec.taints[*]}{.key}:{.effect} {end}|{$of/machine}") &&
@@ -65,7 +65,8 @@ identifiers() {
   done <<<"$2"
 }
 
-# identifier label|taint ENTRY: prints what identifies the entry: the key of a label, or the key and effect of a taint.
+# identifier KIND TEXT: prints a label or taint without its value. KIND is "label" or "taint".
+# For example, the taint "gpu=yes:NoSchedule" becomes "gpu:NoSchedule".
 identifier() {
   if [[ $1 == label ]]; then
     echo "${2%%=*}"

@@ -43,10 +43,7 @@ export interface InitArgs {
 
 /** The Pulumi dependencies of the resources that join a machine to the cluster. */
 export interface JoinArgs {
-    /**
-     * A placeholder resource that Pulumi deletes during an etcd snapshot restore. The resource that drains and removes
-     * this node names it as `deletedWith`, so a restore skips the drain and the removal. See cluster/restore.ts.
-     */
+    /** Pass as `deletedWith`, so that Pulumi skips draining and removing the old node during an etcd restore. */
     readonly removalMarker: pulumi.Resource;
     /** The cluster-wide steps, such as `kubeadm init`, that must complete before the node joins. */
     readonly dependsOn: readonly pulumi.Resource[];
@@ -57,15 +54,13 @@ export interface JoinArgs {
 /** A control plane node. Its settings are registered as component inputs, so that a preview shows which ones change. */
 export class Node extends pulumi.ComponentResource {
     readonly prepared: RemoteScript;
-    /** The resource that copies the Secrets encryption keys to a control plane; empty without encryption. */
+    /** The resources that give this node the keys for encrypting Secrets. Empty if encryption is off. */
     readonly keys: readonly pulumi.Resource[];
     /** The resources that set kernel parameters; empty if none are configured. */
     private readonly sysctls: readonly pulumi.Resource[];
-    /**
-     * The last two scripts that run when a node is updated: `settled` applies the configuration, and `member` waits
-     * until the node is Ready. Both are undefined until `join()` is called.
-     */
+    /** The resource that runs settle.sh, which applies the node's configuration. Set by `join()`. */
     settled?: RemoteScript;
+    /** The last step of a join or an update, which waits until this node is a Ready cluster member. Set by `join()`. */
     member?: RemoteScript;
 
     private readonly args: NodeArgs;
@@ -124,12 +119,10 @@ export class Node extends pulumi.ComponentResource {
             { length: 22, special: false, upper: false, keepers: { machine: this.args.machine.identity } },
             { parent: this },
         ).result;
-        // The resource `admitted` creates the bootstrap token. Deleting the resource drains and removes the node.
-        // It depends on:
-        // - The sysctls, which must be set before the first pod starts and reverted only after the drain.
-        // - prepare.sh, if etcd is stacked. A machine that fails prepare.sh must get no token, or the other control
-        //   planes would see the token and wait for that machine to join.
+        // With stacked etcd, a control plane that has a bootstrap token blocks other joins until it has joined.
+        // So prepare the machine before creating its token, in case the preparation fails.
         const preparation = hasEtcd(this.args) ? [this.prepared] : [];
+        // Creates the bootstrap token. Deleting this resource drains and removes the node.
         const admitted = new RemoteScript(
             `${this.name}-admit`,
             {
@@ -139,6 +132,7 @@ export class Node extends pulumi.ComponentResource {
                 values: admitValues(this.args, token),
                 limitSeconds: 3000,
             },
+            // The sysctls must be set before the first pod starts, and reverted only after the drain.
             { parent: this, dependsOn: [...dependsOn, ...preparation, ...this.sysctls], deletedWith: removalMarker },
         );
         const joined = new RemoteScript(

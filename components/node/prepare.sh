@@ -15,10 +15,10 @@ main() {
   install_credential_provider
   # kubeadm does not create this directory on workers, and without it the kubelet logs an error every second.
   [[ -d /etc/kubernetes/manifests ]] || install -d -m 0700 /etc/kubernetes/manifests
-  # On a running node, only download the binaries; the rolling update installs them later. A machine that has not joined
-  # gets a full installation below.
+  # On a node that has already joined, only download the new binaries. The rolling update installs them later.
   if is_node && [[ -e /etc/kubernetes/pulumi-kubeadm/member ]]; then
     if [[ $ROLE == control-plane ]]; then
+      # Expired certificates cannot wait for the rolling update, because it needs a working API server.
       renew_expired_certificates
     fi
     phase "downloading binaries and images"
@@ -63,16 +63,17 @@ prepare_kernel() {
   systemctl mask --quiet swap.target
 }
 
-# Lets the kubelet raise logind's InhibitDelayMaxSec for graceful node shutdown. The unattended-upgrades package has a
-# 30 s drop-in that would override the kubelet's drop-in. So mask the package's file, and move its setting to a file
-# with lower precedence.
+# Orders logind's drop-in files so that the kubelet's delay for graceful node shutdown takes effect.
 order_shutdown_delays() {
+  # Let logind delay a shutdown by up to 30 s. The kubelet's own drop-in file sorts later, so it can raise this limit.
   write_file /etc/systemd/logind.conf.d/50-pulumi-kubeadm.conf 0644 $'[Login]\nInhibitDelayMaxSec=30' || true
+  # Mask the logind drop-in file of unattended-upgrades, which would override the kubelet's shutdown delay.
   write_file /etc/systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf 0644 "# 50-pulumi-kubeadm.conf" || true
 }
 
-# Prints the sysctls for Kubernetes. The syn_sent timeout is 5 s instead of 120 s. An attempt to connect to a dead pod
-# leaves a conntrack entry, which sends new connections from the same source port to that pod until the entry expires.
+# Prints the sysctls for Kubernetes.
+# The conntrack syn_sent timeout is cut from 120 s to 5 s, so that entries for dead pods expire quickly. Until such an
+# entry expires, new connections from the same source port keep going to the dead pod.
 kernel_settings() {
   cat <<'SETTINGS'
 net.bridge.bridge-nf-call-iptables = 1

@@ -25,8 +25,9 @@ export function hostsToml(urls: readonly string[], cas: RegistryCas = {}): strin
 }
 
 /**
- * The variables for containerd.sh: the registry names, and the `hosts.toml` of each. A registry with a custom CA but no
- * mirrors of its own gets the `_default` mirrors.
+ * The variables for containerd.sh: the registry names, and the `hosts.toml` of each.
+ * A registry with a custom CA needs its own `hosts.toml`, which containerd reads instead of the `_default` one. So the
+ * `_default` mirrors are copied into that file, unless the registry has its own mirrors.
  */
 export function mirrorValues(mirrors: RegistryMirrors, cas: RegistryCas = {}): Readonly<Record<string, Value>> {
     const registries = Object.keys({ ...mirrors, ...cas });
@@ -39,8 +40,8 @@ export function mirrorValues(mirrors: RegistryMirrors, cas: RegistryCas = {}): R
 }
 
 /**
- * The TOML line that makes containerd trust a registry's CA. The registry's `hosts.toml` doubles as the CA file:
- * `mirrorValues` embeds the certificate there, and containerd ignores the text around a PEM block.
+ * The TOML line that makes containerd trust a registry's CA. The path points at `hosts.toml` on purpose: the CA
+ * certificate is embedded in that file, and containerd ignores the text around a PEM block.
  */
 function caLine(host: string): string {
     return `ca = "/etc/containerd/certs.d/${host}/hosts.toml"`;

@@ -34,9 +34,9 @@ export const init = new Script(
     "restore.sh",
     "own-node.sh",
 );
-// The scripts below have variants for workers, for control planes, and for control planes that are also etcd members
-// (such as `joinMember`). Each variant includes only the bash helpers that it needs, because Pulumi reruns a script
-// when its text changes. Editing an etcd helper, for example, then reruns nothing on workers.
+// Each script lists only the bash helper files that it needs, because Pulumi reruns a script when its text changes.
+// For example, workers get no etcd helpers, so editing those reruns nothing on workers.
+// The scripts named `...Member` are for control planes that run an etcd member.
 export const admit = new Script(
     "components/node/admit.sh",
     "kubectl.sh",
@@ -92,7 +92,7 @@ export function prepareScript({ role, context }: NodeArgs): Script {
     return isDualStack(context.clusterConfiguration) ? script.with("ipv6.sh") : script;
 }
 
-/** The script that reconciles a running node. Includes optional helper scripts only if the cluster needs them. */
+/** Builds settle.sh, the script that applies configuration changes and upgrades to a running node. */
 export function settleScript({ role, context }: NodeArgs): Script {
     const script = role === "worker" ? settleWorker : settleControlPlane;
     const parts = [

@@ -77,9 +77,9 @@ read_token() {
   echo "$value"
 }
 
-# Completes the launch lifecycle hook, to tell the Auto Scaling group that this instance has joined. Until then, the
-# group keeps the old instances running. The error "No active Lifecycle Action" is ignored: it means that the hook is
-# already completed, or was created after this instance.
+# Tells the Auto Scaling group that this instance has joined, by completing its launch lifecycle action.
+# During an instance refresh, the group waits for this before it terminates an old instance.
+# "No active Lifecycle Action" counts as success: the action is already complete, or the instance predates the hook.
 complete_launch() {
   local answer action=Action=CompleteLifecycleAction\&Version=2011-01-01
   answer=$(call_service autoscaling "${AWS_ENDPOINT_URL_AUTO_SCALING:-}" \

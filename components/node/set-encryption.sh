@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Writes the Secrets encryption keys on a control plane, and waits until its API server has loaded them.
-# KEYS holds key versions 1, 2 and so on, and the API server can decrypt with any of them. It encrypts with version
-# LEAST_VERSION (0 means no encryption), unless it already encrypts with a newer one.
+# KEYS lists all keys, starting with version 1. The API server can decrypt with any of them.
+# The API server encrypts with key LEAST_VERSION (0 means no encryption), unless it already uses a newer key.
 : "${FILE:?}" "${KEYS[@]:?}" "${LEAST_VERSION:?}"
 
 export KUBECACHEDIR=/var/lib/pulumi-kubeadm/kubectl
@@ -29,7 +29,8 @@ main() {
       "see the API server's log, or replace this machine, then run \`pulumi up\` again"
 }
 
-# refuse_other_keys COUNT: fails if the machine's encryption keys (versions 1 to COUNT) differ from those in KEYS.
+# refuse_other_keys COUNT: fails if the first COUNT keys in the machine's EncryptionConfiguration differ from the keys
+# that Pulumi passed in. Overwriting a key could make Secrets unreadable.
 refuse_other_keys() {
   local version
   for ((version = 1; version <= $1; version++)); do

@@ -3,10 +3,10 @@
 # A sysctl removed from the configuration gets its original value back.
 : "${PARAMETERS[@]-}" "${PREPARED?}"
 
-# The settings file, named to sort after all others, including 99-sysctl.conf. A comment above each parameter holds its
-# original value.
+# "99-zz" makes this file load last, even after 99-sysctl.conf.
+# In the file, a comment above each parameter records the value from before this script first changed it.
 readonly settings=/etc/sysctl.d/99-zz-pulumi-kubeadm.conf
-# An obsolete file from earlier releases, which the `delete` action removes.
+# Older pulumi-kubeadm releases wrote this file. It is named here only for cleanup.
 readonly modules=/etc/modules-load.d/pulumi-kubeadm-conntrack.conf
 
 main() {

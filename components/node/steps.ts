@@ -23,8 +23,8 @@ import { flannelImages, metricsServerImage, networkPoliciesImage, nodeImages, so
  */
 const poolPatch = "kubeletconfiguration5pool+merge.json";
 /**
- * A marker file that allows kubelet.sh to overwrite the kubelet's flags. It is written when `kubeletExtraArgs` is set,
- * and stays on the node if that setting is later removed, so that kubelet.sh can then remove the extra flags.
+ * A marker file that lets updates overwrite a node's kubelet flags, including flags added by hand.
+ * The file stays after the user unsets `kubeletExtraArgs`, so that the update can still remove those flags.
  */
 const kubeletFlagsMarker = {
     path: "pulumi-kubeadm/manages-kubelet-flags",
@@ -39,10 +39,7 @@ export function hasEtcd({ role, context }: JoiningArgs): boolean {
     return role === "control-plane" && context.etcdEndpoints === undefined;
 }
 
-/**
- * Variables for prepare.sh. A control plane also gets its certificate renewal date and the client certificate for
- * external etcd.
- */
+/** Variables for prepare.sh. */
 export function prepareValues({
     machine,
     role,

@@ -31,12 +31,7 @@ export function sysctlScripts(sysctls: Sysctls): SysctlScript[] {
     ];
 }
 
-/**
- * Declares the resources that set kernel parameters on a machine; none if `sysctls` is empty.
- *
- * Deleting these resources restores the original values. Deleting the whole machine does not, because the machine may
- * be a container that shares its kernel with the remaining nodes.
- */
+/** Declares the resources that set kernel parameters on a machine. Deleting them restores the original values. */
 export function sysctlStep(
     name: string,
     machine: Machine,
@@ -46,10 +41,12 @@ export function sysctlStep(
 ): LocalScript[] {
     const steps: LocalScript[] = [];
     for (const { suffix, script, values: own } of sysctlScripts(sysctls)) {
-        // Reapply the user's sysctls after each run of prepare.sh, which may overwrite them with defaults. PREPARED
-        // changes with each such run, so Pulumi reruns the sysctl script.
+        // prepare.sh may overwrite the user's sysctls with defaults. Its resource gets a new ID on each run, so passing
+        // `prepared.id` makes Pulumi set the sysctls again.
         const values = { NODE: nodeNameOf(machine), ...own, PREPARED: prepared.id };
         const inOrder = pulumi.mergeOptions(opts, { dependsOn: [prepared, ...steps] });
+        // The values are not restored when the machine itself is deleted, because it may be a container that shares its
+        // kernel with the remaining nodes.
         steps.push(reversibleStep(`${name}${suffix}`, { machine, script, values }, inOrder));
     }
     return steps;

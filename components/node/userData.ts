@@ -31,7 +31,7 @@ const instance = {
 
 export interface UserDataArgs {
     readonly pool: Pick<SelfJoiningPool, "name" | "parameter" | "group" | "hook">;
-    /** The cluster's KubeletConfiguration. An instance reads it from the cluster only once, when it joins. */
+    /** The cluster's KubeletConfiguration. Its hash goes into the user data, so a change replaces the instances. */
     readonly kubelet: string;
     /** The input variables of prepare.sh and join.sh, with placeholders for values that only the instance knows. */
     readonly prepare: Readonly<Record<string, Value>>;

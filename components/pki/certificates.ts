@@ -54,8 +54,8 @@ export interface Leaf {
 export const leafValidityHours = 365 * day;
 
 /**
- * The client certificate in the user's kubeconfig. Only a CA rotation revokes it. `pulumi up` renews it in the 30 days
- * before it expires.
+ * The client certificate in the user's kubeconfig. Only a CA rotation revokes it. It is renewed only when the user runs
+ * `pulumi up` with less than 30 days of validity left.
  */
 export const adminCertificate: Leaf = {
     commonName: "kubernetes-admin",

@@ -7,8 +7,8 @@ import type { Rotation } from "../../config/values/rotation";
 import { trustedVersions, versioned } from "./versions";
 
 /**
- * The CA keys and other secrets that must not change, except in a key rotation. Maps the end of each secret's Pulumi
- * resource name to the resource output that is hashed to detect a change.
+ * The CA keys and other secrets that must not change, except in a key rotation.
+ * Each entry maps a resource name suffix to the output property that is hashed to detect a change.
  */
 export const permanentKeys = {
     "kubernetes-key": "publicKeyPem",
@@ -25,7 +25,7 @@ export function trustedKeyNames(rotation: Rotation): string[] {
     );
 }
 
-/** The user-supplied private keys, by their names in `permanentKeys`. */
+/** The private keys that the user supplied in the config key `pki`, indexed by resource name suffix. */
 export function givenKeys(pki: GivenPki): Readonly<Record<string, string | undefined>> {
     return {
         "kubernetes-key": pki.ca?.keyPem,
@@ -46,22 +46,21 @@ export function fingerprint(key: string): string {
 /** The error message shown when a secret in `permanentKeys`, such as a CA key, is missing or would be replaced. */
 export function lostKeysProblem(names: readonly string[]): string {
     return (
-        `the running cluster needs its original ${names.join(", ")}, but that key material is missing from the Pulumi state or would be replaced by this \`pulumi up\`; ` +
-        "run without --replace, add Pulumi aliases if you moved or renamed the component, or import the last complete Pulumi state " +
-        '(docs/tasks/protection.md, "Keys")'
+        `the running cluster needs its original ${names.join(", ")}, ` +
+        "which this `pulumi up` would replace or cannot find in the Pulumi state; " +
+        "if you passed --replace, omit it; if you moved or renamed the KubeadmCluster, add Pulumi aliases; " +
+        'if a key is missing, import a backup of the state (docs/tasks/protection.md, "Keys")'
     );
 }
 
-/**
- * Returns a key's fingerprint, and fails if it differs from `expected`. A key that is unknown during a preview counts
- * as different, because Pulumi is about to replace it.
- */
+/** Returns a key's fingerprint, and fails if it differs from `expected`. For a new key, `expected` is undefined. */
 export function verifiedFingerprint(
     name: string,
     key: pulumi.Output<string>,
     expected: string | undefined,
 ): pulumi.Output<string> {
     const verified = resolveOutputs(key).then((value) => {
+        // In a preview, a key that Pulumi is about to replace has an unknown value. That counts as a mismatch too.
         const isExpected = expected === undefined || (typeof value === "string" && fingerprint(value) === expected);
         throwAll("this change", isExpected ? [] : [lostKeysProblem([name])]);
     });

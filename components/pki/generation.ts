@@ -104,9 +104,10 @@ export class Generation {
     }
 
     /**
-     * Returns `secret`, but fails if the hash of `covered` differs from the one saved for the running cluster. This
-     * keeps an accidentally regenerated key from reaching a machine. For a key pair, pass the public key as `covered`
-     * and the private key as `secret`.
+     * Keeps an accidentally regenerated key from reaching a machine. Fails if the key's hash differs from the hash
+     * saved for the running cluster.
+     * @param covered The value to hash: the public key of a key pair, or else the secret itself.
+     * @param secret The value to return after the check, such as the private key of a key pair.
      */
     private verified(key: string, covered: pulumi.Output<string>, secret = covered): pulumi.Output<string> {
         const name = versioned(key, this.args.version);

@@ -8,7 +8,7 @@ export interface KubeconfigArgs {
     readonly server: string;
     /** The name of the kubeconfig's user entry. @default "kubernetes-admin" */
     readonly user?: string;
-    /** The context's default namespace. @default none */
+    /** The context's default namespace. If omitted, the context sets no namespace. */
     readonly namespace?: string | undefined;
     /** The PEM certificates of all trusted CAs. The two fields below are PEM too. */
     readonly caCertificate: string;
@@ -49,8 +49,11 @@ export function kubeconfig(args: KubeconfigArgs): string {
 }
 
 /**
- * Returns an admin kubeconfig as a Pulumi secret. `endpoint` is the API server's `host:port`. `who` selects the client
- * certificate: "admin" for the user, "steps" for this program's scripts.
+ * Returns an admin kubeconfig as a Pulumi secret.
+ *
+ * @param endpoint The API server's `host:port`.
+ * @param who "admin" selects the user's certificate, which is valid for one year. "steps" selects the long-lived
+ * certificate for this program's scripts.
  */
 export function adminKubeconfig(
     clusterName: string,

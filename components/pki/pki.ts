@@ -71,9 +71,12 @@ export class Pki extends pulumi.ComponentResource {
      * never copied to a machine.
      */
     readonly encryptionSeed: pulumi.Output<string>;
-    /** The encryption keys for Kubernetes Secrets, starting with version 1. The output is a Pulumi secret. */
+    /** The keys that encrypt Kubernetes Secrets, oldest first. The output is a Pulumi secret. */
     readonly encryptionKeys: pulumi.Output<string[]>;
-    /** The secret seed from which workers' keys and tokens are derived. It changes when the signing CA changes. */
+    /**
+     * The random secret from which each worker's bootstrap token and kubelet serving key are derived. It changes when
+     * the cluster starts signing with new CAs.
+     */
     readonly workerSeed: pulumi.Output<string>;
     readonly fingerprints: pulumi.Output<Fingerprints>;
     /** The algorithm of the keys that kubeadm generates. */
@@ -114,6 +117,7 @@ export class Pki extends pulumi.ComponentResource {
             this.etcdClient = issue(`${name}-etcd-client`, this.ca("etcd"), client, this);
             this.etcdSteps = issue(`${name}-etcd-steps`, this.ca("etcd"), stepsCertificate, this);
         }
+        // Keep the old encryption seed until a key rotation finishes, because reverting deletes the new seed.
         this.encryptionSeed = finished.seed;
         this.encryptionKeys = recorded(keys);
         this.workerSeed = signing.seed;
@@ -145,8 +149,8 @@ function declareGenerations(
         return new Generation(name, { version, source, expected, protect: isProtected, parent });
     };
     const signing = declare(signingVersion(rotation), protect);
-    // During a key rotation, also declare the second set of keys, which is trusted but signs nothing. Do not set
-    // Pulumi's `protect` option on it, because the next rotation phase may delete it.
+    // During a key rotation, the cluster also trusts CAs that do not sign. Those CAs are not protected from deletion,
+    // because finishing or reverting the rotation deletes them.
     const others = trustedVersions(rotation)
         .slice(1)
         .map((version) => declare(version, false));
@@ -154,11 +158,7 @@ function declareGenerations(
     return { trusted: [signing, ...others], signing, finished };
 }
 
-/**
- * Saves the progress of the key rotation, if any, in the Pulumi state. Returns:
- * - `keys`: the encryption keys for Secrets;
- * - `recorded(output)`: a copy of `output` that resolves only after the progress is saved.
- */
+/** Saves the progress of a key rotation, if any, in the Pulumi state. */
 function declareHistory(
     name: string,
     { plan, encryptionKeyVersion = 0, protect = false }: PkiArgs,
@@ -166,6 +166,7 @@ function declareHistory(
     parent: Pki,
 ): { keys: pulumi.Output<string[]>; recorded: <T>(value: pulumi.Output<T>) => pulumi.Output<T> } {
     const record = plan?.record;
+    // Keep the existing encryption keys for Secrets, because a rotation replaces the seed they were derived from.
     const kept = [...new Set([...(source.given.encryptionKeys ?? []), ...(record?.encryptionKeys ?? [])])];
     const allKeys = (text: string): string[] => [
         ...kept,
@@ -184,6 +185,7 @@ function declareHistory(
         { input: pulumi.secret(input) },
         { parent, ...(protect ? { protect } : {}) },
     );
+    // `recorded(value)` resolves only after Pulumi has saved the Stash above.
     return { keys, recorded: (value) => pulumi.all([urn, value]).apply(() => value) };
 }
 

@@ -19,11 +19,11 @@ export interface PkiTexts {
 const signerFile = "ca-signer.crt";
 
 /**
- * A kubeadm patch that points the controller manager's --cluster-signing-cert-file at ca-signer.crt, which holds only
- * the issuing CA's certificate. The flag accepts just one certificate, and during a key rotation ca.crt holds two.
+ * A kubeadm patch that gives the controller manager a file with only the signing CA's certificate. During a key
+ * rotation ca.crt holds two certificates, but --cluster-signing-cert-file accepts only one.
  *
- * Do not move the flag to the shared ClusterConfiguration: a joining control plane could then get the flag without
- * ca-signer.crt. This patch is safe, because each node receives the patch and the certificate together.
+ * Do not set the flag in the cluster-wide ClusterConfiguration: it could then reach a joining control plane before the
+ * file does. A patch is copied to each node together with the file.
  */
 export const signerPatch: Readonly<Record<string, string>> = {
     "kube-controller-manager~signer+json.json": JSON.stringify([
@@ -44,8 +44,8 @@ export function controlPlaneFiles({ cas, serviceAccountKey, etcdClient }: PkiTex
         ...ofCa("kubernetes"),
         ...(certPem === bundlePem ? {} : { [signerFile]: { content: certPem, mode: "0644" } }),
         ...ofCa("front-proxy"),
-        // The etcd CA's key gives access to all data in etcd. With external etcd it stays in the Pulumi state, and
-        // no control plane gets it.
+        // If etcd is external, do not give the control planes the etcd CA's private key, because that key grants access
+        // to all data in etcd.
         ...(etcdClient === undefined
             ? ofCa("etcd")
             : {

@@ -9,25 +9,26 @@ import { phases, type Rotation } from "../../config/values/rotation";
 
 export type KeyAlgorithm = NonNullable<ClusterConfig["keyAlgorithm"]>;
 
-/** The inputs for creating one set of cluster keys: the key algorithm and any secret keys that the user supplied. */
+/** The settings for creating one set of the cluster's CAs and keys. */
 export interface GenerationSource {
     readonly algorithm: KeyAlgorithm;
+    /** The CAs and keys that the user supplied in the config key `pki`. */
     readonly given: GivenPki;
 }
 
 export const defaultSource: GenerationSource = { algorithm: "ECDSA-P256", given: {} };
 
-/** The key rotation state of a cluster whose keys have never been rotated. */
+/** A cluster that has never rotated its keys is treated as having finished a rotation to version 1. */
 export const neverRotated: Rotation = { version: 1, phase: "finish" };
 
-/** A key rotation's version and phase, plus the total number of phase changes so far (`count`). */
+/** The state of a key rotation, plus `count`: the number of phase changes across all of the cluster's rotations. */
 export interface CountedRotation extends Rotation {
     readonly count: number;
 }
 
 /**
- * The latest phase change of a key rotation. It is saved as a secret in the Pulumi state before any machine is changed,
- * so it survives an interrupted `pulumi up`.
+ * The latest step of a key rotation, for example from the phase "trust" to the phase "sign".
+ * Pulumi saves this record as a secret before changing any machine, so that it survives an interrupted `pulumi up`.
  */
 export interface RotationRecord {
     readonly from: Rotation;
@@ -40,13 +41,11 @@ export interface RotationRecord {
     readonly snapshotKeys: readonly string[];
 }
 
-/**
- * Describes the keys that the cluster has before an update, or should have afterwards.
- * `sources` holds the inputs for creating each PKI version's keys. `record` is the progress of the key rotation.
- */
+/** Describes the cluster's CAs and keys. The keys have a version number, which each key rotation increases. */
 export interface KeyPlan {
+    /** The key algorithm and any user-supplied keys, by version number. */
     readonly sources: ReadonlyMap<number, GenerationSource>;
-    /** Undefined if no rotation was ever started. */
+    /** The progress of the latest key rotation; undefined if the cluster's keys were never rotated. */
     readonly record?: RotationRecord | undefined;
 }
 
@@ -61,22 +60,22 @@ export function nextPhase({ version, phase }: Rotation): Rotation {
         : { version, phase: phase === "trust" ? "sign" : "finish" };
 }
 
-/** The version of the CAs and service account key that sign new certificates and tokens. */
+/**
+ * Returns which version of the cluster's keys signs new certificates and tokens. In a rotation's "trust" phase, the new
+ * keys are only trusted, so the previous version still signs.
+ */
 export function signingVersion({ version, phase }: Rotation): number {
     return phase === "trust" ? version - 1 : version;
 }
 
-/**
- * The newest PKI version whose rotation has finished. New encryption keys are derived from this version's random seed,
- * not from the seed of a rotation in progress, which is deleted if that rotation is reverted.
- */
+/** The version of the cluster's keys after the last finished rotation: 1 while rotating from version 1 to 2. */
 export function finishedVersion({ version, phase }: Rotation): number {
     return phase === "finish" ? version : version - 1;
 }
 
 /**
- * The CA versions that the cluster trusts. The signing CA comes first, because kubeadm uses the first certificate in a
- * CA file.
+ * Returns which versions of the CAs the cluster trusts: both the old and the new one during a key rotation. The signing
+ * CA comes first, because kubeadm signs with the first certificate in a CA file.
  */
 export function trustedVersions(rotation: Rotation): number[] {
     return [...new Set([signingVersion(rotation), finishedVersion(rotation), rotation.version])];

@@ -17,11 +17,11 @@ interface Pair {
 export interface WorkerIdentity {
     readonly seed: string;
     readonly node: string;
-    /** An ID that changes when the machine is replaced. */
+    /** The ID of the worker's machine, such as an EC2 instance ID. A new ID gives the worker new credentials. */
     readonly machine: string;
 }
 
-/** A machine's bootstrap token as "<id><secret>", rather than in kubeadm's format "<id>.<secret>". */
+/** Returns a worker's bootstrap token without kubeadm's dot. Callers split the string into the token ID and secret. */
 export function bootstrapToken(worker: WorkerIdentity): string {
     return BigInt(`0x${derive(worker, "bootstrap token").toString("hex")}`)
         .toString(36)
@@ -29,8 +29,8 @@ export function bootstrapToken(worker: WorkerIdentity): string {
 }
 
 /**
- * Issues a kubelet's serving certificate. A worker always gets the same private key, so a renewal changes only the
- * certificate file.
+ * Issues a kubelet's serving certificate. Each worker keeps its own private key across renewals, so only the
+ * certificate file changes.
  */
 export async function issueKubeletCertificate(worker: WorkerIdentity, address: string, ca: Pair): Promise<Pair> {
     await import("reflect-metadata");

@@ -28,11 +28,11 @@ export function keepalivedConfig({
     password,
     hasIngress,
 }: KeepalivedConfigArgs): string {
-    // Without peers, list the virtual IP as a dummy peer. An empty list would switch keepalived to multicast, which
-    // briefly drops the virtual IP.
+    // If there are no peers, list the virtual IP as a dummy peer to keep keepalived in unicast mode. Otherwise adding
+    // the first peer or removing the last would switch modes, which briefly releases the virtual IP.
     const others = peers.length === 0 ? [virtualAddress] : peers;
-    // A second health check that raises the VRRP priority while HAProxy is running, even if all API servers are down.
-    // Ingress traffic then still reaches a working HAProxy. curl has no --fail here, so any HTTP response passes.
+    // This health check keeps the virtual IP on a machine with a running HAProxy, so that ingress works even if all API
+    // servers are down. curl has no --fail here, so any HTTP response passes.
     const runs = `
 vrrp_script runs {
     script "/usr/bin/curl --noproxy * --silent --max-time 1 --output /dev/null ${health}"

@@ -7,10 +7,7 @@ export interface Endpoint {
     readonly forNodes: string;
     /** The address at which the user reaches the API server from their own computer. */
     readonly forOperator: string;
-    /**
-     * An extra SAN for the API server certificates: the name or IP that users connect to. Defaults to the host part of
-     * `forOperator`.
-     */
+    /** An extra SAN for the API server certificates. Defaults to the host that the user connects to. */
     readonly certSAN?: string;
 }
 
@@ -59,13 +56,17 @@ export interface SelfJoiningPool {
 
 /** What the stack remembers about its machines from one `pulumi up` to the next. */
 export interface MachineRecords {
-    /** On platform `local`: the IP addresses of worker pool nodes, as offsets in the subnet (40 for 172.30.0.40). */
+    /** On platform `local`: the last octet of each worker pool node's IP address, such as `{"gpu-1": 40}`. */
     readonly hosts: Readonly<Record<string, number>>;
-    /** Each machine's replacement counter, from the config key `replace`. A missing entry means 0. */
+    /**
+     * How often the user has asked to replace each machine, by machine name. A missing entry means 0. Raising the
+     * number makes Pulumi replace the machine.
+     */
     readonly generations: Readonly<Record<string, number>>;
     /**
-     * On platform `hosts`: each machine's id. It consists of the `address`, `hostKey` and `identity` settings that the
-     * machine had when it was added, joined by spaces.
+     * On platform `hosts`: the IP address and SSH host key that each machine had when it was added, such as
+     * "10.0.0.11 ssh-ed25519 AAAA...". The machine's optional `identity` setting is appended. That setting is a string
+     * that the user changes when the server is rebuilt.
      */
     readonly machines?: Readonly<Record<string, string>>;
     /** On platform `hosts`: the machines that were already in the cluster when this stack adopted it. */
@@ -87,8 +88,8 @@ export interface Platform {
     /** Machines that run HAProxy; empty if the platform has its own load balancer or needs none. */
     readonly loadBalancers: readonly Machine[];
     /**
-     * A callback that takes the resources that install HAProxy. It makes the machine `load-balancer` wait for HAProxy
-     * on `load-balancer-2`, so that Pulumi never replaces both load balancers at once.
+     * A callback that receives the Pulumi resources that set up HAProxy, one per load balancer. Platform `local` needs
+     * them to replace its two load balancers one at a time.
      */
     readonly whenBalancing?: (balancers: readonly pulumi.Resource[]) => void;
     readonly endpoint: pulumi.Output<Endpoint>;
@@ -96,9 +97,12 @@ export interface Platform {
     readonly ingress?: pulumi.Output<IngressEndpoint> | undefined;
     /** Resources that must exist before a machine can reach the control plane endpoint. */
     readonly wayToEndpoint: readonly pulumi.Resource[];
-    /** The Pulumi resources that set up keepalived. Nodes wait for them before using the cluster's virtual IP. */
+    /** The resources that set up the virtual IP, which moves between machines. Nodes wait for these resources. */
     readonly movingEndpoint?: readonly pulumi.Resource[];
-    /** The machine on which scripts run kubectl: the load balancer, the bastion, or the host named `admin`. */
+    /**
+     * The machine on which scripts run kubectl. On AWS, this is the bastion. Elsewhere it is the first load balancer,
+     * or the host named `admin` if the cluster has no load balancer machine.
+     */
     readonly admin: Machine;
     /** The URL of the platform's own software mirror, such as file:///opt/mirror. Overrides the config key `mirror`. */
     readonly mirror?: string;
@@ -109,7 +113,10 @@ export interface Platform {
     readonly apiServerExtraArgs: Readonly<Record<string, string>>;
     /** The SSH private key for all machines, in OpenSSH format. Secret. */
     readonly loginKey: pulumi.Output<string>;
-    /** The SSH private key for the user's own bastion, if any. All other machines use `loginKey`. Secret. */
+    /**
+     * The SSH private key for the `admin` machine, which runs kubectl. Set only if that machine is a bastion that the
+     * user provides; otherwise `loginKey` is used. Secret.
+     */
     readonly adminKey?: pulumi.Output<string>;
     /** The host keys of all machines, as lines of a known_hosts file. */
     readonly knownHosts: pulumi.Output<string>;
@@ -120,12 +127,11 @@ export interface Platform {
     readonly addons?: Readonly<Record<string, string>>;
     /** On AWS: the default region of the snapshot bucket, and the IAM policies that let machines upload to it. */
     readonly s3?: { readonly region: string; readonly grants: readonly pulumi.Resource[] };
-    /**
-     * Creates the autoscaling pools. `userData` renders the script with which a pool's instances join the cluster.
-     * `members` are the resources to wait for, so that the fixed nodes join first.
-     */
+    /** Creates the autoscaling pools, whose instances join the cluster by themselves. */
     readonly makeSelfJoining?: (
+        /** Renders the boot script that joins an instance to the cluster. */
         userData: (pool: SelfJoiningPool) => pulumi.Output<string>,
+        /** The autoscaling pools depend on these resources, so that the fixed nodes join first. */
         members: readonly pulumi.Resource[],
     ) => void;
 }

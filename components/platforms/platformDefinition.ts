@@ -20,10 +20,7 @@ export interface PlatformDefinition extends PlatformTraits {
      * machine.
      */
     readonly changes: (before: PlatformFacts, after: PlatformFacts, replaced: readonly string[]) => PlatformChanges;
-    /**
-     * Allocates IP addresses to the `workerPools` nodes on platform `local`; other platforms allocate none. Each
-     * address is an offset in the subnet (40 for 172.30.0.40). Nodes listed in `before` keep their addresses.
-     */
+    /** On platform `local`: picks the last octet of the IP address for each new worker pool node. */
     readonly assignHosts: (nodes: readonly string[], before: MachineRecords["hosts"]) => MachineRecords["hosts"];
     /**
      * Whether the machines come with all Kubernetes binaries and images on disk, and so need no downloads.
@@ -33,8 +30,10 @@ export interface PlatformDefinition extends PlatformTraits {
     /** The platform-specific images and files to include in a download mirror. @default none */
     readonly software?: (config: ClusterConfig) => PlatformSoftware;
     /**
-     * Creates the machines. `data` is a resource that Pulumi replaces when an etcd snapshot is restored. Each machine
-     * must depend on that resource, so that a restore also rebuilds the machine.
+     * Creates the machines.
+     *
+     * @param data A marker resource that stands for the cluster's etcd data. Restoring an etcd snapshot replaces the
+     * marker. Every machine must depend on the marker, so that a restore rebuilds the machines only after that.
      */
     readonly create: (
         config: ClusterConfig,
@@ -59,9 +58,12 @@ export interface PlatformFacts {
      * value that the user changes to signal that the server was rebuilt.
      */
     readonly machines?: Readonly<Record<string, string>>;
-    /** The size of each machine that the platform creates. */
+    /** The size of each machine that the platform creates, by machine name. */
     readonly sizes?: Readonly<Record<string, string>>;
-    /** Identifies the SSH user and host of the machine that runs kubectl. Not set on platform `local`. */
+    /**
+     * The SSH login of the machine that runs kubectl, such as "root@10.0.0.5:22". Used only to detect that the login
+     * changed. Not set on platform `local`.
+     */
     readonly adminLogin?: string;
 }
 
@@ -70,18 +72,18 @@ export interface PlatformChanges {
     /** Error messages for changes that are not allowed, each with a safe alternative. */
     readonly refusals?: readonly string[];
     /**
-     * Changed config keys that affect the server address in the user's kubeconfig. The API servers need certificates
-     * for the new address.
+     * The config keys that change the kubeconfig's server address in this update. kube-apiserver then restarts with a
+     * certificate for the new address.
      */
     readonly operatorKeys?: readonly string[];
-    /** Changed config keys that cause the load balancer to be replaced. */
+    /** The config keys that were edited in this update and force a replacement of the load balancer. */
     readonly balancerKeys?: readonly string[];
     /**
      * The advice to show when a change to `controlPlaneEndpoint` is rejected. By default, the user is told to revert
      * the change or move the workloads to a new stack.
      */
     readonly endpointAdvice?: string;
-    /** What the changed settings do to machines that are updated in place rather than replaced. */
+    /** Other consequences to show in the preview, such as dropped connections when a load balancer is added. */
     readonly effects?: readonly Effect[];
 }
 

@@ -15,11 +15,7 @@ export function endpointForNodes(config: ClusterConfig): string {
     return config.controlPlaneEndpoint ?? `${platforms[config.platform].endpointHost(config)}:${apiServerPort}`;
 }
 
-/**
- * Creates the machines of the configured platform.
- *
- * @param data A resource whose replacement rebuilds the machines. Restoring an etcd snapshot replaces this resource.
- */
+/** Creates the machines of the configured platform. */
 export async function createPlatform(
     config: ClusterConfig,
     records: MachineRecords,

@@ -36,8 +36,7 @@ refuse_existing_keepalived() {
       "remove the address from the machine's network settings, or choose a free address"
 }
 
-# Saves the desired keepalived configuration in $address_config. keepalived does not read this file: keepalived.conf is
-# generated from it (see `with_leaving_peers`).
+# Saves the desired keepalived configuration in $address_config. The live configuration is generated from this file.
 save_desired_config() {
   local interface
   interface=$(ip -4 -oneline address show to "$ADDRESS" | awk '{print $2; exit}')
@@ -84,8 +83,7 @@ address_is_held() {
   seen=$(timeout 2 bash -c "exec 3<>/dev/tcp/$VIRTUAL_ADDRESS/6443" 2>&1) || [[ $seen == *"Connection refused"* ]]
 }
 
-# Runs when Pulumi deletes the resource that ran this script, and removes the keepalived setup. If Pulumi is only
-# replacing that resource and has already created the new one, keepalived keeps running and just drops the old peers.
+# Removes the keepalived setup when Pulumi deletes the resource, unless Pulumi has already created a replacement.
 delete_share() {
   local sum
   [[ -e $address_shares ]] || return 0
@@ -94,6 +92,7 @@ delete_share() {
   if [[ ! -s $address_shares ]]; then
     release_address
   elif [[ $(<"$keepalived_config") != "$(<"$address_config")" ]]; then
+    # The machine still shares the virtual IP, and only its peers changed. Reload keepalived instead of stopping it.
     phase "removing departed peers from keepalived"
     put_file "$keepalived_config" 0600 "$(<"$address_config")"
     systemctl reload keepalived

@@ -24,7 +24,7 @@ export interface VirtualAddressArgs {
 
 /** A virtual IP that fails over between machines, using keepalived (VRRP). */
 export class VirtualAddress extends pulumi.ComponentResource {
-    /** The keepalived resource of each machine. */
+    /** One Pulumi resource per machine that shares the virtual IP. Each resource configures keepalived. */
     readonly shares: readonly pulumi.Resource[];
 
     constructor(name: string, args: VirtualAddressArgs, opts?: pulumi.ComponentResourceOptions) {

@@ -13,7 +13,7 @@ main() {
   apply_objects <<<'{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "pulumi-kubeadm-rollout", "namespace": "kube-system"}}'
   records=$(kubectl --namespace kube-system get configmap pulumi-kubeadm-rollout --output 'jsonpath={.data}')
   echo "locked $records"
-  # Hold the lock until the SSH connection closes, which makes `echo` fail.
+  # Keep running, because exiting releases the lock. When the SSH connection closes, `echo` fails and the loop ends.
   while echo; do
     sleep 1
   done

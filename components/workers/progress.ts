@@ -50,7 +50,8 @@ export async function withProgress(
                 .catch(reject)
                 .finally(() => {
                     const lost = new Error(
-                        "lost the SSH connection that holds the rollout's lock; run pulumi up again",
+                        `the rolling update of pool ${pool} stopped, because it lost an SSH connection ` +
+                            "and with it the lock on the pool; run pulumi up again",
                     );
                     held.abort(lost);
                     reject(lost);

@@ -54,8 +54,8 @@ export class Rollout {
         const { signal, maxUnavailable } = this.args;
         const apply = (task: Task): Promise<void> => this.attempt(task, () => this.apply(task));
         await this.recordStart();
-        // First do the work that disrupts no pods: configure new workers, set labels, and run prepare.sh on the workers
-        // to be updated. If one worker fails here, the others can safely continue.
+        // First do the work that disrupts no pods: configure newly joined workers, set labels, and download software. A
+        // failure on one worker does not stop this work on the others.
         await Promise.all([
             ...this.needing("add").map(apply),
             pLimit(maxUnavailable).map(this.needing("label"), apply),
@@ -82,8 +82,8 @@ export class Rollout {
     }
 
     /**
-     * Updates `maxUnavailable` workers at a time, starting with those whose previous update did not finish. Stops at
-     * the first failure, because the same change would probably break the other workers too.
+     * Updates the workers, at most `maxUnavailable` at a time. Workers with an unfinished update go first. Stops at the
+     * first failure, because the same change would probably break the other workers too.
      */
     private async disruptInTurn(): Promise<void> {
         const hasFailed = ({ name }: Task): boolean => this.failures.has(name);

@@ -2,25 +2,27 @@ import type { Revision } from "./revisions";
 
 /** A worker's entry in the ConfigMap that records the progress of rollouts. */
 export interface WorkerRecord extends Revision {
-    /** Identifies the worker's `kubeadm join`, to distinguish this worker from an earlier node of the same name. */
+    /** Identifies the worker's `kubeadm join`, to tell the worker apart from an earlier node of the same name. */
     readonly join: string;
 }
 
 /**
- * The status of a worker that is waiting to be updated. When a rollout starts, it writes this value to the ConfigMap in
- * place of the worker's checksum. The value never matches a real checksum, so if the rollout is interrupted, the next
- * one still updates the worker, even if the user has reverted the configuration.
+ * The status of a worker that is queued for an update. The status overwrites the worker's saved checksum, so the worker
+ * stays queued even if the user reverts the settings.
  */
 export const pending = "pending";
 /**
- * Marks a worker whose update has begun. It replaces `pending` in the ConfigMap. If the rollout is interrupted, the
- * next one starts with this worker, which may still be drained or only partly reconfigured.
+ * The status of a worker during its update, when it may be drained or partly reconfigured. After an interruption, the
+ * next rolling update starts with these workers.
  */
 export const disrupted = "disrupted";
 
 /**
- * What the rollout does to a worker. `add` configures a new worker. `update` applies a change that may disrupt pods.
- * `resume` finishes an interrupted update. `label` sets only labels and taints.
+ * What the rolling update does to a worker:
+ * - `label`: sets only labels and taints.
+ * - `add`: configures a worker that has just joined.
+ * - `update`: reconfigures an existing worker, which may disrupt its pods.
+ * - `resume`: finishes an interrupted `update`.
  */
 export type Action = "none" | "label" | "add" | "update" | "resume";
 

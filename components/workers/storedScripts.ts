@@ -1,10 +1,13 @@
 /*
- * Saves two scripts as files on the machines: admit.sh creates a bootstrap token, and join.sh runs `kubeadm join`. Each
- * worker's Command resources call these files instead of embedding them. So their inputs stay small, and do not change
- * with the cluster's settings or this package's version.
+ * Saves two scripts as files:
+ * - join.sh, on each worker, runs `kubeadm join`.
+ * - admit.sh, on the machine that runs kubectl, creates a worker's bootstrap token or removes the worker.
  *
- * Keep the scripts' paths and variables backward compatible. When a worker is removed, Pulumi calls admit.sh with the
- * delete command from its state, which an older version of this package may have written.
+ * The workers' Command resources only call these files. Their inputs therefore stay small, and do not change with the
+ * cluster's settings or this package's version.
+ *
+ * Keep the scripts' paths and variables backward compatible, because the Pulumi state may hold delete commands from an
+ * older version of this package.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { withoutDependencies } from "../../base/withoutDependencies";
@@ -23,13 +26,11 @@ const joinPath = "/var/lib/pulumi-kubeadm/steps/join";
 
 type Call = Pick<RemoteScriptArgs, "connection" | "script" | "values">;
 
-/**
- * Saves admit.sh, which creates bootstrap tokens, on the machine that runs kubectl. The saved file embeds the admin
- * kubeconfig without its client key. Callers pass that key in CLIENT_KEY.
- */
+/** Saves admit.sh, which creates bootstrap tokens, on the machine that runs kubectl. */
 export function storeAdmit(name: string, context: NodeContext, opts: pulumi.CustomResourceOptions): RemoteScript {
     const { admin, adminKubeconfig } = context;
     const text = pulumi.all([adminKubeconfig, clientKey(context)]).apply(([kubeconfig, key]) => {
+        // Keep the private key off the disk: replace it in the kubeconfig with $CLIENT_KEY, which callers set.
         const expression = kubeconfig.split(key).map(quote).join('"$CLIENT_KEY"');
         return `KUBECONFIG_TEXT=${expression}\n${storedAdmit.text}`;
     });
@@ -47,12 +48,10 @@ export function storeAdmit(name: string, context: NodeContext, opts: pulumi.Cust
     );
 }
 
-/**
- * Builds the command that runs admit.sh to create a worker's bootstrap token. The command first waits for the script to
- * exist, because the machine that runs kubectl may have just been replaced.
- */
+/** Builds the command that runs admit.sh to create a worker's bootstrap token. */
 export function admitCall(args: NodeArgs, token: pulumi.Output<string>): Call {
     const values = Object.entries(admitValues(args, token)).filter(([name]) => name !== "KUBECONFIG_TEXT");
+    // Wait for admit.sh to exist. If its machine was just replaced, Pulumi may still be uploading the script.
     return call(`until [[ -e ${admitPath} ]] || ((SECONDS > 300)); do sleep 1; done\nsource ${admitPath}\n`, {
         connection: args.context.admin.connection,
         values: { ...Object.fromEntries(values), CLIENT_KEY: clientKey(args.context) },

@@ -52,8 +52,8 @@ export class Worker {
             {
                 server: runtime.server,
                 triggers: [machine.identity],
-                // For a new machine, this timestamp changes on every `pulumi up` until one succeeds. The change reruns
-                // prepare.sh, so that a failed join is retried with the current settings.
+                // `since` is a timestamp that changes with each attempt to add the machine. The changed input makes
+                // Pulumi prepare the machine again, with the current join configuration.
                 stdin: admission.since,
                 reads: [this.identity, machine.connection, machine.address, context.endpoint],
                 run: (signal) => runtime.slots(() => this.prepare(signal)).then(() => ""),
@@ -71,7 +71,7 @@ export class Worker {
         const { identity, surges = false } = args.machine;
         const name = resourceNameOf(args.machine);
         const sysctls = sysctlStep(`${name}-sysctls`, args.machine, args.context.sysctls, prepared, { parent });
-        // Never change this resource's URN. Pulumi would delete the old resource, and its delete command drains the
+        // Never change this resource's URN. If the URN changed, Pulumi would run the delete command, which drains the
         // node and removes it from the cluster.
         const admitted = new RemoteScript(
             `${name}-admit`,
@@ -86,13 +86,13 @@ export class Worker {
     }
 
     /**
-     * Labels a new node right after it joins an existing cluster, so that pods evicted from other nodes can be
-     * scheduled on it. Errors are ignored: once all workers have joined, the pool's rolling update sets the labels
-     * again and reports any failure.
+     * Labels a new node as soon as it joins a running cluster. Other nodes may be draining, and their pods may need
+     * these labels to be scheduled here.
      */
     async labelIfNew(): Promise<void> {
         const { knownNodes, slots } = this.runtime;
         if (this.isPrepared && knownNodes.length > 0 && (await this.isNew())) {
+            // Ignore errors, because the pool's rolling update sets the labels again and reports any failure.
             await slots(() => whileEngineRuns((signal) => this.finish(signal))).catch(() => undefined);
         }
     }
@@ -131,7 +131,7 @@ export class Worker {
         }
     }
 
-    /** Whether this machine was added after the last completed `pulumi up`. */
+    /** Whether this `pulumi up` adds the machine, or retries a failed attempt to add it. */
     private async isNew(): Promise<boolean> {
         return (await resolveOutputs(this.args.admission.since)) === this.runtime.now;
     }

@@ -23,8 +23,8 @@ export interface WorkerPoolArgs extends WorkerRuntime {
 }
 
 /**
- * The IDs of the Pulumi resources that run prepare.sh and join.sh on a worker. If either ID changes, the rollout
- * reconfigures the worker.
+ * The IDs of the Pulumi resources that run prepare.sh and join.sh on a worker. The rolling update reconfigures the
+ * worker when either ID changes, as it does for a new machine.
  */
 interface CommandIds {
     readonly prepare: string;
@@ -66,10 +66,9 @@ export class WorkerPool extends pulumi.ComponentResource {
             {
                 server: this.args.server,
                 stdin: revisions.apply((all) => formatRevisions(new Map(Object.entries(all)))),
-                // Wait for the workers to join by computing this input from the join results. `dependsOn` would also
-                // wait, but then one failed join would make Pulumi skip the whole rollout.
-                // Keep the format "resource name + 8 hex digits". The checksum differs between previews, and
-                // `npm run review` ignores that difference only in values of this format.
+                // Wait for the joins through `ids`. With `dependsOn`, one failed join would skip the whole rollout.
+                // Keep the trigger's format, NAME + 8 hex digits: `npm run review` ignores such suffixes, which can
+                // differ between previews.
                 triggers: [pulumi.output(ids).apply((all) => `${this.name}-rollout${checksum(all).slice(0, 8)}`)],
                 run: async (signal) => {
                     await this.rollOut(await ids, await resolveKnown(revisions), signal);
@@ -122,7 +121,7 @@ async function idsAfterJoin(worker: Worker, join: RemoteScript): Promise<Command
     return (await resolveOutputs({ prepare: worker.prepared.id, join: join.id })) as CommandIds;
 }
 
-/** Checksums of each worker's scripts and settings, by name. Workers with identical settings share one result. */
+/** The checksums of each worker's scripts and settings, by worker name. */
 function revisionsOf(nodes: readonly NodeArgs[]): Record<string, pulumi.Output<Revision>> {
     const bySettings = new Map<string, pulumi.Output<Revision>>();
     return Object.fromEntries(

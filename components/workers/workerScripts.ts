@@ -11,8 +11,8 @@ import { sysctlScripts } from "../node/sysctls";
 import type { Revision } from "./revisions";
 
 /**
- * Checks the machine and downloads the node software. On a new machine, also installs the software. On a running node,
- * the installation is left to `reconfigureRuns`.
+ * Builds the call of prepare.sh, which installs the node software on a new machine. On a running node, the script only
+ * downloads the software, for the rolling update to install.
  */
 export function prepareRun(args: NodeArgs): RemoteRun {
     const values = { ...prepareValues(args), ...podNetworkValues(args) };
@@ -29,7 +29,10 @@ export function sysctlRuns({ machine, context }: NodeArgs): RemoteRun[] {
     }));
 }
 
-/** Drains the node if a software upgrade requires it, then reconfigures the machine. */
+/**
+ * Builds two script calls. The first drains the node if containerd's version or the kubelet's minor version changes.
+ * The second reconfigures the machine.
+ */
 export function reconfigureRuns(args: NodeArgs): RemoteRun[] {
     return [
         { connection: args.context.admin.connection, script: drain, values: drainValues(args), limitSeconds: 3000 },
@@ -43,13 +46,11 @@ export function membershipRun(args: NodeArgs, token: pulumi.Output<string>): Rem
     return { connection: args.context.admin.connection, script: membership, values, limitSeconds: 900 };
 }
 
-/**
- * Computes checksums of a worker's setup scripts and their variables, to detect when the worker needs an update. The
- * machine's name and address are left out, so the checksums are known in a preview and match for identically configured
- * workers. Uses HMAC because the variables include passwords.
- */
+/** Computes checksums of a worker's setup scripts and their variables, to detect when the worker needs an update. */
 export function revisionOf(worker: NodeArgs): pulumi.Output<Revision> {
     const none = pulumi.output("");
+    // Blank out the machine's name and address before hashing. The hash is then known in a preview, and is equal for
+    // workers with equal settings.
     const anonymous = {
         name: "",
         nodeName: none,
@@ -71,6 +72,7 @@ export function revisionOf(worker: NodeArgs): pulumi.Output<Revision> {
         script.check(Object.keys(values));
         return [script.text, values];
     };
+    // Use an HMAC, because a plain hash would let an attacker test guesses of the passwords in `content`.
     const checksum = (content: unknown[]): pulumi.Output<string> =>
         pulumi
             .all([worker.context.pki.encryptionSeed, content])

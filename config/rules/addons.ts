@@ -34,7 +34,7 @@ export function addonRules(config: ClusterConfig): string[] {
                 ),
             ...(ordered.includes(name)
                 ? []
-                : [`after: ${after.join(", ")} leads to a dependency cycle; remove one of the dependencies`]),
+                : [`its "after" list (${after.join(", ")}) leads to a dependency cycle; remove a dependency`]),
             ...Object.keys(values)
                 .filter(
                     (field) =>

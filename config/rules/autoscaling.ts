@@ -12,7 +12,7 @@ export function autoscalingRules({ workerPools, platform }: ClusterConfig, { aut
     );
 }
 
-/** Validates one autoscaling pool. `platform` is the platform's name if it cannot autoscale, otherwise undefined. */
+/** Validates one autoscaling pool. `platform` is undefined if the platform supports autoscaling. */
 function problems(key: string, { autoscaling, labels }: WorkerPool, platform: string | undefined): string[] {
     const { min, max } = autoscaling ?? { min: 0, max: 0 };
     return [
@@ -21,8 +21,8 @@ function problems(key: string, { autoscaling, labels }: WorkerPool, platform: st
             : [`${key}: autoscaling: platform ${platform} does not support autoscaling; set a fixed count`]),
         ...(max === 0 ? [`${key}: autoscaling: max: 0 allows no instances; use 1 or more, or remove the pool`] : []),
         ...(min > max ? [`${key}: autoscaling: min ${min} is more than max ${max}`] : []),
-        // In an autoscaling pool the kubelet labels its own Node, and Kubernetes forbids that for most kubernetes.io
-        // and k8s.io labels. This check also rejects topology labels, which each instance already sets itself.
+        // In an autoscaling pool, the kubelet sets the labels. Kubernetes does not let a kubelet set most kubernetes.io
+        // and k8s.io labels. Topology labels are rejected too, because they are set automatically.
         ...Object.keys(labels)
             .filter(isReservedLabel)
             .map(

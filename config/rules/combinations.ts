@@ -29,7 +29,7 @@ export class FieldReader {
         return typeof value === "object" ? Object.keys(value ?? {}).length > 0 : Boolean(value);
     }
 
-    /** Reads a duration field and converts it to seconds. Returns `standard` if the field is unset or zero. */
+    /** Reads a duration field in seconds. `standard` is the default value, used if the field is unset or zero. */
     seconds(field: string, standard = 0): number {
         const value = this.value(field);
         return (typeof value === "string" ? secondsOf(value) : 0) || standard;

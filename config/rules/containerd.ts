@@ -139,7 +139,7 @@ function unknown(names: readonly string[], known: readonly string[], what: strin
         });
 }
 
-/** Lists the paths in `table` whose values differ from `required`. If `a.b` differs, both `a` and `a.b` are listed. */
+/** Lists the dotted TOML keys whose values differ from `required`. If `a.b` differs, its parent `a` is listed too. */
 function changedPaths(table: object, required: Readonly<Record<string, unknown>>, above = ""): string[] {
     return Object.entries(table).flatMap(([name, value]: [string, unknown]) => {
         const path = `${above}${name}`;

@@ -26,7 +26,8 @@ export function customNameRules(config: ClusterConfig, platform: PlatformTraits)
         }
         if (!isDnsSubdomain(name) || name.length > lengthLimit) {
             return [
-                `${subject} is not a node name; use up to ${lengthLimit} letters, digits, "-" and ".", for example db1.example.com`,
+                `${subject} is not a valid node name; ` +
+                    `use up to ${lengthLimit} letters, digits, "-" and ".", for example db1.example.com`,
             ];
         }
         const owner = machines.includes(name) ? name : machines.find((other) => names[other] === name);

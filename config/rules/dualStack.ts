@@ -58,7 +58,10 @@ function subnetProblem(config: ClusterConfig, key: SubnetKey, platform: Platform
         return undefined;
     }
     if (!IPv6.isValidCIDR(cidr) || cidr.includes("%")) {
-        return `"${cidr}" is not a single IPv6 CIDR; use a pair like ${ipv4Part(config[key])},${examples[key]}`;
+        return (
+            `the part after the comma, "${cidr}", is not a single IPv6 CIDR; ` +
+            `write a value like ${ipv4Part(config[key])},${examples[key]}`
+        );
     }
     const [address, prefix] = IPv6.parseCIDR(cidr);
     if (unusableRanges.includes(address.range())) {

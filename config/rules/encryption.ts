@@ -19,6 +19,6 @@ export function encryptionRules({ encryptionKeyVersion: version = 0, apiServerEx
         .map(
             ([flag]) =>
                 `apiServerExtraArgs: ${flag} is set automatically when encryptionKeyVersion is ${version}; ` +
-                "leave it out, or set encryptionKeyVersion to 0 and bring your own keys",
+                "leave it out, or set encryptionKeyVersion to 0 to configure encryption yourself",
         );
 }

@@ -29,13 +29,13 @@ const removedFlags: readonly { key: ExtraArgsKey; flag: RegExp; since: number; i
         key: "controllerManagerExtraArgs",
         flag: /^concurrent-service-syncs$/,
         since: 37,
-        instead: "the cloud controller manager handles Services of type LoadBalancer",
+        instead: "leave it out, because the cloud controller manager now handles LoadBalancer Services",
     },
     {
         key: "etcdExtraArgs",
         flag: /^experimental-/,
         since: 37,
-        instead: "drop the experimental- prefix, or use the feature-gates flag instead",
+        instead: "drop the experimental- prefix; if the option became a feature gate, set it in feature-gates instead",
     },
 ];
 
@@ -106,10 +106,10 @@ function fileProblem(
     if (fileFlags[key]?.includes(flag) !== true || !isStatic) {
         return undefined;
     }
-    // The API server writes the audit log, so its path cannot be one of the read-only `controlPlaneFiles`.
+    // The audit log needs a writable mount. The other file flags only read their files.
     const isWritten = flag === "audit-log-path";
     const userPatches = patchesOf(name, pod === undefined ? patches : { ...patches, [filePatch(pod)]: "" });
-    // Skip the check if a patch sets a custom image, since the file may be part of that image.
+    // Require no mount if a patch sets a custom image, because that image may already contain the flag's file.
     if (!isWritten && userPatches.some((patch) => imagesIn(patch, name).length > 0)) {
         return undefined;
     }
@@ -126,7 +126,8 @@ function fileProblem(
     const instead =
         pod === undefined
             ? "put the file on each control plane, under /etc/kubernetes/pki/etcd"
-            : `${isWritten ? "" : `add the file to controlPlaneFiles, which is mounted at ${filesFolder}, or `}mount the file's folder with extraVolumes.${pod}`;
+            : (isWritten ? "" : `add the file to controlPlaneFiles and use ${filesFolder}/NAME, or `) +
+              `mount the file's folder with extraVolumes.${pod}`;
     return unseen === undefined
         ? undefined
         : `: ${name} cannot access the host path ${unseen}, which is not mounted; ${instead}`;

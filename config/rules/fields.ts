@@ -28,7 +28,8 @@ const managedKubeletFields: Readonly<Record<string, string>> = {
     registerNode: "must stay true, or nodes cannot join; leave it out",
     registerWithTaints: "cannot be set here; set controlPlaneTaints, workerTaints or the taints of a pool",
     serverTLSBootstrap:
-        "makes kubelets wait for CSRs that no controller approves, so logs and exec fail on every node; leave it out",
+        "would break kubectl logs and kubectl exec, " +
+        "because no controller approves the kubelets' serving certificates; leave it out",
     staticPodPath: "cannot change: kubeadm writes its manifests to the default folder; leave it out",
 };
 
@@ -96,13 +97,14 @@ export function kubeletRules(config: ClusterConfig): string[] {
 }
 
 /**
- * Autoscaling pools have their own defaults for some kubelet fields. If an error message names such a field, this
- * appends the defaults, since the user cannot see them in the stack's configuration.
+ * Appends the kubelet defaults of autoscaling pools to an error message that names one of those fields. The user cannot
+ * see these defaults in the stack config.
  */
 function withAutoscalingDefaults(problem: string): string {
     const defaults = Object.entries(autoscalingKubelet);
     return defaults.some(([field]) => problem.includes(field))
-        ? `${problem} (autoscaling pools default to ${defaults.map((entry) => entry.join(": ")).join(" and ")}; to disable these, set both to 0s in the pool)`
+        ? `${problem} (autoscaling pools default to ${defaults.map((entry) => entry.join(": ")).join(" and ")}; ` +
+              'to disable graceful node shutdown, set both to "0s" in the pool)'
         : problem;
 }
 

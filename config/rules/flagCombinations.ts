@@ -7,7 +7,7 @@ import { patchesOf } from "./patchContents";
 /** Maps an authorization mode to the API server flag that names its required configuration file. */
 const modeFiles = { ABAC: "authorization-policy-file", Webhook: "authorization-webhook-config-file" };
 
-/** Checks for the audit log flags. Like the API server, apply them only if an audit log is enabled. */
+/** Validators for the audit log flags. As in the API server, they apply only if `audit-log-path` is set. */
 const auditLogChecks: Checks = {
     ...forAll(
         ["audit-log-maxage", "audit-log-maxbackup", "audit-log-maxsize"],
@@ -17,15 +17,13 @@ const auditLogChecks: Checks = {
     "audit-log-mode": among("batch", "blocking", "blocking-strict"),
 };
 
-/**
- * Rejects conflicting API server flags, and flags that lack a required companion flag. Skipped if a kubeadm patch also
- * sets flags.
- */
+/** Rejects conflicting API server flags, and flags that lack a required companion flag. */
 export function flagCombinationRules({
     apiServerExtraArgs: flags,
     patches,
     kubernetesVersion,
 }: ClusterConfig): string[] {
+    // If a kubeadm patch also sets flags, the final flags are unknown and cannot be checked.
     if (patchesOf("kube-apiserver", patches).some((text) => /--[a-z]/.test(text))) {
         return [];
     }

@@ -34,7 +34,7 @@ function modeProblem(values: readonly string[]): string | undefined {
     // kubeadm defaults to Node,RBAC when the value is empty.
     return modes.length === 0 || needed.every((mode) => modes.includes(mode))
         ? undefined
-        : `: "${given}" lacks Node or RBAC, which nodes and the cluster's own components need; ${instead}`;
+        : `: "${given}" must include both the Node and RBAC modes, which the cluster needs; ${instead}`;
 }
 
 /**
@@ -90,18 +90,19 @@ function bindProblem(values: readonly string[]): string | undefined {
     const wrong = values.find((value) => !["127.0.0.1", "0.0.0.0", "::"].includes(value));
     return wrong === undefined
         ? undefined
-        : `: "${wrong}" would make the health check fail on some control planes; use 127.0.0.1 or 0.0.0.0`;
+        : `: "${wrong}" would break the health check, which connects to 127.0.0.1; use 127.0.0.1 or 0.0.0.0`;
 }
 
 /**
- * Checks that the first URL of `listen-metrics-urls` answers on 127.0.0.1:2381. kubeadm's probes use the first URL, and
- * this program's health checks use 127.0.0.1.
+ * Validates etcd's `listen-metrics-urls`. kubeadm's probes use the first URL, and this program's health checks connect
+ * to 127.0.0.1:2381.
  */
 function metricsProblem(values: readonly string[]): string | undefined {
     const [first = ""] = commaSeparated(values);
     return /^http:\/\/(127\.0\.0\.1|0\.0\.0\.0):2381$/.test(first)
         ? undefined
-        : `: "${first}" is not the URL that etcd health checks use; start the list with http://127.0.0.1:2381 or http://0.0.0.0:2381`;
+        : `: "${first}" would break etcd's health checks; ` +
+              "make http://127.0.0.1:2381 or http://0.0.0.0:2381 the first URL";
 }
 
 /** Rejects a very small `quota-backend-bytes`. 0 selects etcd's default, and a negative value means no limit. */

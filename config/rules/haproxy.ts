@@ -54,7 +54,8 @@ function sectionProblems(lines: readonly string[][]): string[] {
         ...(first === undefined || headings.includes(first[0] ?? "")
             ? []
             : [
-                  `haproxy: sections: "${first.join(" ")}" is outside any section; begin with a section header, for example frontend metrics`,
+                  `haproxy: sections: the first line, "${first.join(" ")}", is not a section header; ` +
+                      'begin with a header such as "frontend metrics"',
               ]),
         ...lines
             .filter(([word = "", name = ""]) => headings.includes(word) && generatedSections.includes(name))

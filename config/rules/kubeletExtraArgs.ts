@@ -4,7 +4,7 @@ import { goBoolean } from "../values/goSyntax";
 import type { ExtraArgs } from "../values/readers";
 import { flagProblem } from "./flags";
 
-/** A restriction on a kubelet flag: the error message for a rejected value, followed by the accepted values. */
+/** A restriction on a kubelet flag. Any value that is not in `accepted` is rejected with the message `reason`. */
 type Managed = readonly [reason: string, ...accepted: (string | boolean | undefined)[]];
 
 /** Validates `kubeletExtraArgs` of the cluster, of each pool and of each node. */
@@ -98,14 +98,14 @@ function clusterFlags({ dnsDomain, allowCgroupV1 }: ClusterConfig): Record<strin
  */
 function machineFlags({ platform, hosts, nodes, awsAddons }: ClusterConfig, node?: string): Record<string, Managed> {
     const byAws: Managed = ["conflicts with the value that is set automatically on AWS; leave the flag out"];
-    const shared: Managed = ["would give several nodes the same ID; set it per node, in nodes.NODE.kubeletExtraArgs"];
+    const shared: Managed = ["would give several nodes the same provider ID; set it in nodes.NODE.kubeletExtraArgs"];
     return {
         "hostname-override": controlledBy(
             "the config key nodes.NODE.name",
             platform === "aws" ? undefined : (nodes[node ?? ""]?.name ?? node),
         ),
         "node-ip": [
-            "conflicts with the machine's address, which is used automatically; leave the flag out",
+            "would override the node IP, which is always the machine's address; leave the flag out",
             hosts[node ?? ""]?.address,
         ],
         ...(node === undefined ? { "provider-id": shared } : {}),

@@ -93,13 +93,15 @@ export const kubeletChecks: Checks = {
     ),
     reservedSystemCPUs: textThat(
         (text) => text.split(",").every(isCpuRange),
-        "is not a list of CPUs; for example 0,2-3",
+        "is not a list of CPUs; use a list such as 0,2-3",
     ),
 };
 
 function required(needed: Json, otherwise: string): Check {
     return (value) =>
-        value === needed ? undefined : `: with ${quoted(value)}, ${otherwise}; leave it out to use ${quoted(needed)}`;
+        value === needed
+            ? undefined
+            : `: with ${quoted(value)}, ${otherwise}; remove the field, or set it to ${quoted(needed)}`;
 }
 
 function numberThat(isValid: (value: number) => boolean, problem: string): Check {

@@ -63,7 +63,7 @@ function labelProblems(key: string, labels: Labels): string[] {
 /** Rejects labels that the kubelet or this program sets. */
 function managedLabelProblem(name: string): string | undefined {
     return /^(pulumi-kubeadm\/|(beta\.)?kubernetes\.io\/(arch|os)$|kubernetes\.io\/hostname$)/.test(name)
-        ? "is set automatically and used for scheduling; use another label key"
+        ? "is reserved for the kubelet or pulumi-kubeadm; use another label key"
         : undefined;
 }
 

@@ -49,7 +49,7 @@ function ipv4Problem(config: ClusterConfig, key: SubnetKey): string | undefined 
 /** Validates an IPv4 CIDR. Returns the error message, or undefined if valid. */
 export function cidrProblem(cidr: string, example: string): string | undefined {
     if (cidr.includes(",") || cidr.includes(":")) {
-        return `"${cidr}" is not supported here; use one IPv4 CIDR, for example ${example}`;
+        return `"${cidr}" is not a single IPv4 CIDR; use a value such as ${example}`;
     }
     if (!IPv4.isValidCIDRFourPartDecimal(cidr)) {
         return `"${cidr}" is not an IPv4 CIDR; for example ${example}`;
@@ -71,24 +71,24 @@ const sizeRules: Readonly<Record<SubnetKey, (config: ClusterConfig, platform: Pl
         const { nodes, surging } = peakNodeCount(config, platform);
         const mask = nodeMask(config);
         if (mask - prefix > 16) {
-            return [`is too large; with a /${mask} per node, the shortest prefix allowed is /${mask - 16}`];
+            return [`is too large for a /${mask} per node; use a /${mask - 16} or a smaller subnet`];
         }
         const room = mask < prefix ? 0 : 2 ** (mask - prefix);
         const wanted = mask - Math.ceil(Math.log2(Math.max(nodes, 1)));
         return room < nodes
             ? [
                   `has room for ${room} nodes with a /${mask} each, but the cluster needs ${nodes}` +
-                      `${surging === 0 ? "" : `, ${surging} of them only while nodes are being replaced`}; ` +
-                      `use a /${wanted} or a shorter prefix`,
+                      `${surging === 0 ? "" : `, including ${surging} spare for node replacements`}; ` +
+                      `use a /${wanted} or a larger subnet`,
               ]
             : [];
     },
     serviceSubnet: (config) => {
         const { prefix } = parseSubnet(ipv4Part(config.serviceSubnet));
         if (prefix < 12) {
-            return ["is too large; the shortest prefix allowed is /12"];
+            return ["is too large; use a /12 or a smaller subnet"];
         }
-        return prefix > 28 ? ["is too small; use a /28 or a shorter prefix"] : [];
+        return prefix > 28 ? ["is too small; use a /28 or a larger subnet"] : [];
     },
 };
 
@@ -108,7 +108,8 @@ export function peakNodeCount(config: ClusterConfig, { surges }: PlatformTraits)
 export function policyRules({ cni, networkPolicies }: ClusterConfig): string[] {
     return cni === "none" && networkPolicies === "enforced"
         ? [
-              'networkPolicies: enforced cannot be combined with "cni: none", which leaves NetworkPolicies to your own pod network; set "networkPolicies: none"',
+              'networkPolicies: "enforced" cannot be combined with "cni: none", ' +
+                  'which leaves NetworkPolicies to your own pod network; set "networkPolicies: none"',
           ]
         : [];
 }
@@ -119,8 +120,8 @@ export function policyRules({ cni, networkPolicies }: ClusterConfig): string[] {
  */
 function podRules(config: ClusterConfig): string[] {
     const mask = nodeMask(config);
-    // Example: a /24 has 256 addresses. Subtract 3 for the network, bridge and broadcast addresses. Add 2 for the
-    // kube-proxy and flannel pods, which use the host network and need no address. The limit is 255 pods.
+    // The highest allowed `maxPods`. For a /24, that is 255: 256 addresses, minus 3 reserved ones, plus 2 pods that use
+    // the host network (kube-proxy and flannel).
     const limit = 2 ** (32 - mask) - 1;
     const kubelets: [string, Readonly<Record<string, Json>>][] = [
         ["kubelet", config.kubelet],

@@ -54,7 +54,8 @@ export function nodeMaskProblem(flag: string, config: MaskConfig): string | unde
         return `: "${maskText(config) ?? ""}" is not a valid node mask size for podSubnet ${podSubnet}; use ${prefix} to 32`;
     }
     return flag === plainFlag && prefix > defaultMask
-        ? `: kubeadm's validation ignores this flag and assumes a /24 per node, so it would reject podSubnet ${podSubnet} as too small; use ${ipv4Flag}`
+        ? `: kubeadm's validation ignores this flag, assumes a /24 per node, ` +
+              `and would reject podSubnet ${podSubnet}; use ${ipv4Flag}, which kubeadm reads`
         : undefined;
 }
 

@@ -42,7 +42,7 @@ export function countRules(config: ClusterConfig): string[] {
                       `use up to 63 lower-case letters, digits and "-", for example prod-1`,
               ]),
         ...(controlPlaneNodes % 2 === 0
-            ? [`controlPlaneNodes: ${controlPlaneNodes} cannot keep quorum; use 1, 3, 5 or 7`]
+            ? [`controlPlaneNodes: ${controlPlaneNodes} is even, but etcd should have an odd count; use 1, 3, 5 or 7`]
             : []),
         ...(controlPlaneNodes % 2 === 1 && controlPlaneNodes > etcdMemberLimit
             ? [`controlPlaneNodes: ${controlPlaneNodes} exceeds etcd's recommended cluster size; use 1, 3, 5 or 7`]

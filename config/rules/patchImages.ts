@@ -40,12 +40,12 @@ function corednsProblem(tag: string, version: string): string | undefined {
     return own === undefined ||
         (namesOf("corednsVersions", version).includes(tag) && compareVersions(`v${tag}`, own) <= 0)
         ? undefined
-        : `but kubeadm does not know that tag, so later updates would fail; use ${own}, or a digest without a tag`;
+        : `but kubeadm cannot migrate the Corefile from that CoreDNS version, so later updates would fail; use ${own}, or a digest without a tag`;
 }
 
 function skewProblem(tag: string, allowed: number | undefined, version: string): string | undefined {
     const behind = Number(parseVersion(version)?.minor) - Number(/^1\.(\d\d)\./.exec(tag)?.[1]);
     return allowed !== undefined && (behind < 0 || behind > allowed)
-        ? `which violates the version skew policy with kubernetesVersion ${version}; use the tag v${version}`
+        ? `which violates the version skew policy for kubernetesVersion ${version}; use the tag v${version}`
         : undefined;
 }

@@ -51,7 +51,8 @@ function contentProblem(content: string, isJsonPatch: boolean): string | undefin
         }
         return documents.length > 0 && documents.every((document) => isMap(document.contents))
             ? undefined
-            : "is empty or not a map; provide a map of fields, or for a JSON patch use a name like etcd+json.yaml";
+            : "is empty or not a map; provide a map of fields, " +
+                  "or name the file like etcd+json.yaml if it is a JSON patch";
     } catch (error) {
         return `does not parse: ${messageOf(error)}`;
     }

@@ -21,8 +21,8 @@ export function poolRules(config: ClusterConfig, platform: PlatformTraits): stri
     return [
         ...maxUnavailableProblems("workerMaxUnavailable", config.workerMaxUnavailable),
         ...Object.entries(config.workerPools).flatMap(([name, { autoscaling, cpus, memory, maxUnavailable }]) => [
-            // Some platforms append a suffix to node names, so the pool name must be shorter by that much. Autoscaling
-            // pools are exempt, because their nodes are named by instance ID.
+            // The pool name becomes part of each node name, so leave room for the platform's suffix. Autoscaled nodes
+            // are named by instance ID instead.
             ...nameProblems(name, nameLimit - (autoscaling === undefined ? platform.nodeNameSuffix : 0)),
             ...(platform.sizeKey === "workerPools" || (cpus === undefined && memory === undefined)
                 ? []
@@ -59,7 +59,7 @@ function memoryProblems(key: string, memory: string): string[] {
 function maxUnavailableProblems(key: string, share: string): string[] {
     return /^([1-9]\d{0,4}|([1-9]\d?|100)%)$/.test(share)
         ? []
-        : [`${key}: "${share}" is neither a positive number of nodes nor a percentage; for example 2 or 25%`];
+        : [`${key}: "${share}" is neither a positive number of nodes nor a percentage; use a value like 2 or 25%`];
 }
 
 /**
@@ -75,8 +75,8 @@ export function nodeListRules(config: ClusterConfig, platform: PlatformTraits): 
             .filter((name) => controlPlanes.includes(name))
             .map(
                 (name) =>
-                    `withoutNodes: ${name} is a control plane, and removing it would leave an even number of control planes; ` +
-                    'reduce controlPlaneNodes, or add the node to the "replace" list to rebuild it',
+                    `withoutNodes: ${name} is a control plane, but only workers can be listed; remove the entry ` +
+                    '(to shrink the cluster, lower controlPlaneNodes; to rebuild the node, list it in "replace")',
             ),
         ...listProblems(config, "replace", [...etcdNames(config), ...inFront]),
         ...config.replace

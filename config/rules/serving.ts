@@ -27,7 +27,7 @@ export function ingressRules(config: ClusterConfig): string[] {
             : []),
         ...Object.keys(flags)
             .filter((name) => fixedFlags.test(name))
-            .map((name) => `traefik: flags: ${name} would cut Traefik off from the load balancer; leave it out`),
+            .map((name) => `traefik: flags: ${name} could break Traefik's ports or health checks; leave it out`),
         ...haproxyProblems(config, maxConnections),
         ...nodePortProblems(config),
     ];
@@ -46,7 +46,8 @@ function haproxyProblems(
     return [
         ...(needed > total
             ? [
-                  `traefik: maxConnections: ${perPort} per port (80 and 443) leaves fewer than ${apiConnections} of HAProxy's ${total} connections for the API server; lower maxConnections, or set haproxy: {global: maxconn ${needed}}`,
+                  `traefik: maxConnections: ${perPort} per port leaves the API server too few of HAProxy's ` +
+                      `${total} connections; lower maxConnections, or set "maxconn ${needed}" in haproxy.global`,
               ]
             : []),
         ...taken.map(
@@ -95,7 +96,7 @@ export function addressPoolRules(config: ClusterConfig, used: Readonly<Record<st
     });
 }
 
-/** Whether the text is an IPv4 address, CIDR or range. Other rules report invalid values. */
+/** Whether the text is a valid IPv4 address, CIDR or range. */
 function isRange(text: string): boolean {
     return IPv4.isValidCIDRFourPartDecimal(text) || text.split("-").every((end) => IPv4.isValidFourPartDecimal(end));
 }

@@ -15,11 +15,7 @@ export function snapshotRules({ etcdSnapshots: { every, keep } }: ClusterConfig)
     ];
 }
 
-/**
- * Validates the S3 settings for etcd snapshots: the machines must be able to upload, and the computer that runs Pulumi
- * must be able to download. A custom S3 endpoint needs an access key in the config, because pulumi-kubeadm never sends
- * AWS credentials to such an endpoint.
- */
+/** Checks that the S3 settings let the machines upload etcd snapshots, and let this computer download them. */
 export function bucketRules(config: ClusterConfig, { hasRolesOfAws = false }: PlatformTraits): string[] {
     const { to, endpoint, region, ca } = config.etcdSnapshots;
     const { etcdSnapshotsLogin: login, etcdSnapshotsReadLogin: readLogin = login, restoreFrom = "" } = config;
@@ -30,10 +26,12 @@ export function bucketRules(config: ClusterConfig, { hasRolesOfAws = false }: Pl
             "etcdSnapshots: endpoint or region is set, but no bucket is given; set etcdSnapshots.to (for example s3://backups/prod)",
         ],
         [
+            // Require an access key for a custom S3 endpoint, because the machines' IAM role is only for AWS.
             writes && login === undefined && (isOwn || !hasRolesOfAws),
             missing("etcdSnapshotsLogin", `writing to ${to ?? ""}`),
         ],
         [
+            // Without an access key, this computer's AWS credentials would be used with the custom S3 endpoint.
             !writes && reads && isOwn && readLogin === undefined,
             missing("etcdSnapshotsReadLogin", `reading ${restoreFrom}`),
         ],

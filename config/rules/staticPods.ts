@@ -20,7 +20,7 @@ export function staticPodRules(config: ClusterConfig): string[] {
         ...Object.entries(envs).flatMap(([pod, variables]) =>
             Object.keys(variables)
                 .filter((name) => !/^[ -<>-~]+$/.test(name))
-                .map((name) => `extraEnvs: ${pod}: "${name}" is not a valid variable name; for example HTTPS_PROXY`),
+                .map((name) => `extraEnvs: ${pod}: "${name}" is not a valid variable name; use one like HTTPS_PROXY`),
         ),
     ];
 }

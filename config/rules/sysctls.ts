@@ -74,7 +74,7 @@ export function sysctlRules(config: ClusterConfig): string[] {
  */
 function nameProblem(name: string): string | undefined {
     if (isGlob(name) && !globForm.test(name)) {
-        return " can have a wildcard only in the network interface name; for example net.ipv4.conf.lxc*.rp_filter";
+        return " can have a wildcard only in the network interface name, as in net.ipv4.conf.lxc*.rp_filter";
     }
     if (!isGlob(name) && !form.test(name)) {
         const like = nearest(name, known) ?? "vm.max_map_count";

@@ -9,7 +9,7 @@ export const extraArgsKeys = [
 export type ExtraArgsKey = (typeof extraArgsKeys)[number];
 
 const byKubeadm = "is set by kubeadm for each node; leave it out";
-const probed = "must not change, as kubeadm's health probes use it; leave it out";
+const probed = "must not change, because kubeadm's health probes use this port; leave it out";
 const certificates = "names a certificate or key that kubeadm manages; leave it out";
 const etcdIdentity = "controls etcd membership, which is configured for each member automatically; leave it out";
 const autoTls = "would replace the certificates that kubeadm manages; leave it out";

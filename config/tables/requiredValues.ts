@@ -15,7 +15,7 @@ const pki = "/etc/kubernetes/pki";
 
 /**
  * The values of the flags that this program or kubeadm manages. Users may set such a flag only to the value given here.
- * Flags whose value differs between nodes are omitted; ownFlags.ts has the full list.
+ * ownFlags.ts lists all managed flags, including those with no single value, such as each node's `advertise-address`.
  */
 export function requiredFlags(config: ClusterConfig): Record<ExtraArgsKey, Readonly<Record<string, string | boolean>>> {
     const shared = {
@@ -97,15 +97,12 @@ function kubeconfigFlags(path: string): Record<string, string> {
     return { "authentication-kubeconfig": path, "authorization-kubeconfig": path, kubeconfig: path };
 }
 
-/**
- * Maps a field path, such as `authorization.mode`, to the only values that a user may set. Kubernetes treats an empty
- * string as "not set".
- */
+/** Maps a field path, such as `authorization.mode`, to the only values that a user may set. */
 export type RequiredFields = Readonly<Record<string, readonly Json[]>>;
 
 /**
- * The kubelet and kube-proxy fields that this program or kubeadm manages. Users may not change them, so only values
- * that are equivalent to omitting the field are accepted.
+ * The kubelet and kube-proxy fields that this program or kubeadm manages. Users may set them only to the listed values,
+ * which have no effect.
  */
 export function requiredFields(config: ClusterConfig): Record<"kubelet" | "kubeProxy", RequiredFields> {
     return {

@@ -10,8 +10,9 @@ import type { ExtraArgsKey } from "./ownFlags";
 export const tablesFolder = join(packageRoot, "config", "tables", "generated");
 
 /**
- * The value type of each generated table. A flag or field maps to its data type, such as "int32". A feature gate maps
- * to its default, such as "true", or "locked-true" if the gate cannot be changed.
+ * What `tableOf` returns for each name in a table:
+ * - for a flag or config field, its data type, such as "int32";
+ * - for a feature gate, its default, such as "true", or "locked-true" if the gate cannot be changed.
  */
 type Tables = Record<ExtraArgsKey | "kubeletExtraArgs" | "kubelet" | "kubeProxy", Kind> &
     Record<"gates" | "etcdGates", `${"" | "locked-"}${boolean}`>;
@@ -27,8 +28,9 @@ export type NameList =
     | "tlsVersions";
 
 /**
- * The format of generated/1.N.json. Names are grouped by value and separated by spaces. For example,
- * `{gates: {true: ["GateA GateB"]}}` means that both feature gates default to true.
+ * The format of a file such as generated/1.36.json.
+ * For example, `{gates: {true: ["A B", "C"]}}` means that the feature gates A, B and C default to true.
+ * The names are separated by spaces, and split into several strings only to keep the lines short.
  */
 type TableFile = Record<keyof Tables | "names", Record<string, string[]>>;
 
@@ -36,12 +38,12 @@ const files = new Map<string, TableFile>();
 
 /** The flags, fields or feature gates of a Kubernetes version. Nested fields are written with dots. */
 export function tableOf<Name extends keyof Tables>(name: Name, version: string): ReadonlyMap<string, Tables[Name]> {
-    // Turn `{int32: ["a b"]}` into a => "int32", b => "int32". The cast is safe because the file is generated.
+    // The cast is safe because the JSON file is generated.
     const groups = Object.entries(fileOf(version)[name]) as [Tables[Name], string[]][];
     return new Map(groups.flatMap(([group, lines]) => wordsIn(lines).map((word) => [word, group] as const)));
 }
 
-/** Returns a generated list for a Kubernetes version, such as the names of all admission plugins. */
+/** Returns the names of one kind that a Kubernetes version knows, such as its admission plugins or cipher suites. */
 export function namesOf(list: NameList, version: string): string[] {
     return wordsIn(fileOf(version).names[list] ?? []);
 }

@@ -12,7 +12,7 @@ export interface NamedKubeconfig {
 
 const dnsLabel = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const dnsLabelRule = 'lower-case letters, digits and "-", with a letter or digit at both ends';
-/** Maximum length of a kubeconfig's name. It becomes part of the certificate's CN, which allows only 64 characters. */
+/** Limits a kubeconfig's name, because the certificate's CN, `kubeconfig:NAME:ID`, must fit in 64 characters. */
 const longestName = 32;
 const defaultDays = 365;
 /** The maximum lifetime of a kubeconfig's certificate. It equals the lifetime of the CAs that this program creates. */
@@ -33,8 +33,8 @@ function entry(value: Json): NamedKubeconfig {
     if (role === undefined) {
         throw new Error("role is missing; name a ClusterRole, such as view, edit, admin or cluster-admin");
     }
-    // Read the raw map, because `mapWith` drops nulls. A blank `namespaces:` is null in YAML and must be rejected.
-    // Dropping that key would grant cluster-wide access.
+    // Read from `value`, because `fields` drops nulls. A blank `namespaces:` in YAML would otherwise count as omitted,
+    // and grant cluster-wide access.
     const namespaces = optionalField(anyMap(value), "namespaces", namespaceList);
     const days = optionalField(fields, "days", lifetime) ?? defaultDays;
     return { role, ...(namespaces === undefined ? {} : { namespaces }), days };

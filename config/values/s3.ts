@@ -59,7 +59,7 @@ export function s3Url(value: Json): string {
     return `s3://${bucket}/${path}`.replace(/\/$/, "");
 }
 
-/** Parses an endpoint into scheme, host and port. The scheme defaults to HTTPS. */
+/** Normalizes an endpoint to a URL with no path. For example, "s3.example.com" becomes "https://s3.example.com". */
 export function s3Endpoint(value: Json): string {
     const given = withoutLogin(value);
     const url = URL.parse(given.includes("://") ? given : `https://${given}`);

@@ -29,7 +29,7 @@ export function userProblem(user: string, port = 22): string | undefined {
     if (!/^\w[\w.@-]{0,255}$/.test(user)) {
         return `${quoted(user)} is not a valid user name; use a name such as admin`;
     }
-    // A port other than 22 requires the form ssh://user@host:port, in which the user name cannot contain @.
+    // For ports other than 22, this program passes ssh://user@host:port to ssh. That URL allows no @ in the user name.
     return user.includes("@") && port !== 22 ? `"${user}" contains @, which is supported only with port 22` : undefined;
 }
 

@@ -1,5 +1,5 @@
-// Run by add-kubernetes.sh. Adds a Kubernetes version to base/kubernetes.ts and the docs. Prints the matching etcd and
-// CoreDNS versions, which go into the file modules/kubernetes-VERSION/parts.
+// Adds a Kubernetes version to base/kubernetes.ts and the docs, and prints the matching etcd and CoreDNS versions.
+// add-kubernetes.sh runs this script and saves the output for the offline build.
 import { readFileSync, writeFileSync } from "node:fs";
 import { defaultKubernetes, findMinor, kubernetesMinors, minorOf } from "../../base/kubernetes";
 import { messageOf } from "../../config/values/readers";

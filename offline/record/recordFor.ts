@@ -5,8 +5,8 @@ import { compareVersions } from "../../config/values/version";
 const monthsBetweenMinors = 4;
 
 /**
- * Returns the entry of the table `kubernetesMinors` for a Kubernetes version. If the table has none, builds one from
- * the previous minor version's entry and from kubeadm's constants.go, whose text is in `constants`.
+ * Returns the entry of `minors` for a Kubernetes version. Derives a missing entry from the previous minor version.
+ * @param constants The text of kubeadm's constants.go in that version.
  */
 export function recordFor(
     version: string,

@@ -1,5 +1,4 @@
-// Generates a file such as 1.36.json, which lists the flags, config fields and feature gates of Kubernetes 1.36.
-// Also generates 1.35.json if this folder contains 1.35.txt, a list of the differences between the two versions.
+// Lists the flags, config fields and feature gates of a Kubernetes minor version in a file such as 1.36.json.
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,6 +11,8 @@ const differences = join(__dirname, `${previous}.txt`);
 const notSettings = /ExtraArgs \w+ (help|version|write-config-to)$/;
 
 write(built, entriesOf(built));
+// The oldest supported Kubernetes version is not built from source. Derive its tables from the next version's tables
+// and a list of differences, such as 1.35.txt.
 if (existsSync(differences)) {
     write(previous, withDifferences(entriesOf(previous), readFileSync(differences, "utf8").split("\n")));
 }

@@ -69,7 +69,7 @@ export function readCandidate(): Candidate {
     };
 }
 
-/** The version of this package that the template depends on, either directly or through the name of a tarball. */
+/** The version of this package that examples/cluster depends on. "file:NAME-1.2.3.tgz" counts as 1.2.3. */
 function versionInTemplate(name: string): string {
     const dependency = manifestOf(template).dependencies?.[name] ?? "missing";
     return dependency.replace(`file:${name}-`, "").replace(/\.tgz$/, "");

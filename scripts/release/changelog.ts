@@ -17,7 +17,9 @@ export function changelogProblems(changelog: string, { version, today }: { versi
     const [first] = sections;
     if (first?.heading === "Unreleased") {
         const repair =
-            own.length > 0 ? `move the entries to section ${version}, or raise the version` : `rename it to ${wanted}`;
+            own.length > 0
+                ? `move them to section ${version}, or raise the version in package.json`
+                : `rename it to ${wanted}`;
         return [`"## Unreleased" has entries; ${repair}`];
     }
     if (first === undefined || first !== own[0]) {

@@ -31,7 +31,7 @@ function main([argument]: readonly string[]): void {
     }
 }
 
-/** Works in a temporary folder, so that dist/ only gets files that passed all checks. */
+/** Builds and checks the release in the temporary `folder`. Only a release that passes is copied to dist/. */
 function prepareRelease(folder: string): void {
     const candidate = readCandidate();
     const sources = sourceFiles(".");

@@ -61,7 +61,7 @@ function contentProblems({ tracked, promised }: Candidate, packed: readonly stri
     return [
         ...problemFor(missing, (paths) => `tarball: missing ${paths}; check "files" in package.json`),
         ...problemFor(needless, (paths) => `tarball: must not contain ${paths}; check "files" in package.json`),
-        ...problemFor(untracked, (paths) => `tarball: has untracked files: ${paths}; commit or remove the files`),
+        ...problemFor(untracked, (paths) => `tarball: includes files not in git: ${paths}; commit or remove them`),
     ];
 }
 

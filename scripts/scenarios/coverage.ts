@@ -1,6 +1,6 @@
 /**
- * Lists the E2E_* environment variables whose values shorten an e2e scenario. A release needs a full run of each
- * scenario, so a shortened run does not count.
+ * Returns the environment settings that make e2e scenarios skip tests, such as `{reducedBy: "E2E_KILLS=0"}`.
+ * A run that skips tests does not count for a release.
  */
 export function reducedCoverage({ E2E_KILLS = "2", E2E_YEARS = "1" }: NodeJS.ProcessEnv): { reducedBy?: string } {
     const options = [

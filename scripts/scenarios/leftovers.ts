@@ -2,7 +2,10 @@ import { existsSync, readdirSync, rmSync } from "node:fs";
 import { execa } from "execa";
 import { ensureDocker } from "../../cli/setup/docker";
 
-/** Matches the Docker networks of e2e test clusters, whose stacks are named `e2e` or `e2e-*`. */
+/**
+ * Matches the Docker networks that e2e tests create: those of the stacks `e2e` and `e2e-*`, and those that tests name
+ * themselves, such as `existing-etcd-e2e` and `own-program`.
+ */
 const testNetwork = /^(pulumi-kubeadm-e2e(-|$)|(existing|closed|downloads)-.*e2e|own-program$)/;
 
 /**

@@ -15,14 +15,14 @@ interface Options {
 }
 
 const program: Command = new Command("npm run test:day2 --")
-    .description(`Runs the scenarios that have not passed on the current code. Saves results in ${recordFile}.`)
+    .description(`Runs the e2e scenarios that the current code has not passed yet. Saves results in ${recordFile}.`)
     .argument("[names...]", "only these scenarios")
-    .requiredOption("--all", "skip the scenarios that already have a recorded pass")
+    .requiredOption("--all", "run every e2e scenario, except those that the current code has already passed")
     .option("--list", "print the last result of each scenario, and run nothing")
     .addOption(
         new Option(
             "--unaffected <reason>",
-            "mark earlier passes as still valid after a code change, and run nothing",
+            "run nothing, and keep earlier passes valid; <reason> says why your change cannot affect them",
         ).conflicts("list"),
     )
     .option("--online", "download Pulumi and Kubernetes")
@@ -32,7 +32,7 @@ const program: Command = new Command("npm run test:day2 --")
 async function main(names: readonly string[], options: Options): Promise<void> {
     if (options.unaffected !== undefined) {
         if (!options.unaffected.trim().includes(" ")) {
-            program.error(`--unaffected: "${options.unaffected}" is too short; say in a few words what changed`);
+            program.error(`--unaffected: "${options.unaffected}" is too short; say why no rerun is needed`);
         }
         saveResults(carryOver(select(names), readResults(), options.unaffected));
     } else if (!options.list) {

@@ -43,7 +43,7 @@ export function pendingScenarios(scenarios: readonly Scenario[], results: Result
     return scenarios.filter((scenario) => !["passed", "unaffected"].includes(stateOf(scenario, results)));
 }
 
-/** Implements --unaffected: scenarios that passed before the source code changed still count as passed. */
+/** Keeps earlier passes of these e2e scenarios valid after a code change. `reason` says why no rerun is needed. */
 export function carryOver(scenarios: readonly Scenario[], results: Results, reason: string): Results {
     const carried = scenarios.flatMap((scenario): [string, Result][] => {
         const result = results[scenario.name];

@@ -4,12 +4,12 @@ import { basename } from "node:path";
 import { execaSync } from "execa";
 
 const folder = "test/e2e/scenarios/dayTwo/";
-/** `readScenarios` omits replace.ts, which only imports a scenario that `npm run test:e2e` already runs. */
+/** replace.ts does not count as a scenario, because it only imports one that `npm run test:e2e` already runs. */
 const alias = `${folder}replace.ts`;
 
 export interface Scenario {
     readonly name: string;
-    /** A hash of the scenario's file and of all other files that can affect it. */
+    /** A hash of all source files that can affect the scenario. When the hash changes, the scenario must run again. */
     readonly tree: string;
     /** Identifies the test cluster. Several scenarios can share one cluster. */
     readonly cluster: string;

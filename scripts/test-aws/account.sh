@@ -44,8 +44,9 @@ volumes() {
   done
 }
 
-# of_iam role Role, or of_iam instance-profile InstanceProfile: prints the IAM resources of that kind that have the
-# stack's tag. IAM's listings omit tags, so each resource is fetched separately.
+# of_iam CLI_NAME JSON_NAME: prints the IAM resources of one type that have the stack's tag.
+# Example: of_iam instance-profile InstanceProfile
+# Fetches each resource separately, because IAM's listings omit tags.
 of_iam() {
   local names name tags
   names=$(query_aws "${2}s[?starts_with($2Name, 'machines-')].$2Name" iam "list-$1s") || return
@@ -84,8 +85,8 @@ terminate() {
   aws ec2 terminate-instances --instance-ids "$@" >/dev/null && aws ec2 wait instance-terminated --instance-ids "$@"
 }
 
-# remove_unrecorded IS_STOPPED: deletes unattached volumes, and instances that the Pulumi state does not list. If
-# IS_STOPPED is true, the stack is already destroyed, so all its remaining instances are deleted.
+# remove_unrecorded IS_DESTROYED: terminates the stack's EC2 instances that the Pulumi state does not list, or all of
+# them if IS_DESTROYED is true. Then deletes all of the stack's unattached volumes, whether or not the state lists them.
 remove_unrecorded() {
   local ids=() id state=""
   [[ $1 == true ]] || state=$(pulumi_kubeadm pulumi stack export) || return

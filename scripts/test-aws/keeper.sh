@@ -14,7 +14,7 @@ main() {
   echo $$ >"$RUN/keeper"
   [[ ${1:-} == --clean ]] || run_phases || status=1
   stop_phases
-  echo "== destroy: nothing with the tag pulumi-kubeadm=$STACK is left"
+  echo "== destroy: destroying the cluster, then checking that nothing with the tag pulumi-kubeadm=$STACK is left"
   if destroy; then
     echo "   passed: destroy: nothing with the tag pulumi-kubeadm=$STACK is left"
     rm --force "$RUN/unfinished" "$STACK_FILE"
@@ -22,15 +22,15 @@ main() {
     status=1
     echo "   FAILED: destroy"
     printf 'NOT DESTROYED: this may keep costing money in %s:\n%s\n' "$AWS_REGION" "${left:=the stack $STACK}"
-    echo "in the AWS console, delete each resource listed above that is not in the Pulumi state, then run npm run test:aws -- --clean until it succeeds"
+    echo "run npm run test:aws -- --clean until it succeeds; if that does not remove a resource listed above, delete it in the AWS console"
   fi
   report "$left" >"$RUN/report.md"
   echo "wrote the report, with AWS account numbers removed, to ${RUN#"$project"/}/report.md"
   echo "$status" >"$RUN/status"
 }
 
-# Runs phases.sh in its own process group. The file $RUN/phases holds the group's id, so that stop_phases can signal it.
-# The group holds a lock on that file until it exits.
+# Runs phases.sh in its own process group, and writes the group's id to $RUN/phases so that stop_phases can signal it.
+# The file stays locked while those processes run, which lets stop_phases wait for them to exit.
 run_phases() {
   set -o monitor
   { flock 7 && echo "$BASHPID" >&7 && exec scripts/test-aws/phases.sh; } 7>"$RUN/phases" 9>&- &
@@ -60,8 +60,8 @@ destroy() {
   local round is_stopped
   for round in 1 2 3; do
     ((round == 1)) || sleep 60
-    # Remove any stack lock left by a killed Pulumi process. With a local backend, the destroy command below normally
-    # removes the lock itself, so the first attempt skips this.
+    # `pulumi cancel` removes a stack lock left by a killed Pulumi process. With a local backend, the first attempt
+    # does not need it, because `pulumi_kubeadm destroy` normally removes such locks itself.
     if ((round > 1)) || [[ ! -d $STATE/backend ]]; then pulumi_kubeadm pulumi cancel --yes &>/dev/null; fi
     is_stopped=true
     pulumi_kubeadm destroy || is_stopped=false

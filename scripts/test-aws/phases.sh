@@ -18,13 +18,14 @@ main() {
   check "create: every node has its provider ID and zone" nodes_have_instance_and_zone
   check "create: control planes are in different zones" control_planes_are_apart
   check "create: control planes reach themselves through the load balancer" hairpin_works
-  check "create: a pod does not reach the metadata service" pod_has_no_metadata
+  check "create: pods are blocked from the EC2 metadata service" pod_has_no_metadata
   check "create: a PVC gets a writable volume, which is deleted with the PVC" claim_gets_a_volume
   check "create: the bastion exposes SSH, but not the API" nothing_is_public
   check "create: npm run backup fetches a snapshot of etcd" pulumi_kubeadm backup
-  check "kill: the load balancer skips a control plane without an API server" fails_over
-  check "kill: the API accepts writes when the first control plane is terminated" survives_without control-plane-1
-  must "replace: that control plane and a worker get new machines" change replace '["control-plane-1", "worker-1"]'
+  check "kill: the load balancer sends no requests to a stopped API server" fails_over
+  check "kill: the API accepts writes after control-plane-1 has been terminated" survives_without control-plane-1
+  must "replace: control-plane-1 and worker-1 get new machines" \
+    change replace '["control-plane-1", "worker-1"]'
   check_healthy replace 5
   must "scale: a third worker joins" change workerNodes 3
   check_healthy scale 6

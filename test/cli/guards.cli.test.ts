@@ -57,7 +57,7 @@ describe("the guards of the commands", () => {
 
             assert.match(
                 run("pulumi-kubeadm destroy --yes").stderr,
-                /set "deletionProtection: false" and run npm start first/,
+                /Set "deletionProtection: false" and apply it with npm start/,
             );
             assert.deepEqual(calls("destroy"), []);
         });

@@ -52,12 +52,12 @@ describe("pulumi-kubeadm", () => {
         [
             "pulumi-kubeadm up --cwd own",
             1,
-            /is your own Pulumi program, which this command does not manage; run pulumi up there/,
+            /this command does not support your own Pulumi program; run pulumi up in .+\/own/,
         ],
         [
             "pulumi-kubeadm -C own destroy",
             1,
-            /is your own Pulumi program, which this command does not manage; run pulumi destroy there/,
+            /this command does not support your own Pulumi program; run pulumi destroy in .+\/own/,
         ],
     ] as const) {
         it(`refuses with exit code ${status}: ${line}`, () => {

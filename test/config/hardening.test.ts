@@ -70,7 +70,7 @@ describe("encryptionKeyVersion", () => {
     it("is refused together with the user's own encryption keys", () => {
         assert.deepEqual(problemsOf({ encryptionKeyVersion: 1, ...ownKeys }), [
             "apiServerExtraArgs: encryption-provider-config is set automatically when encryptionKeyVersion is 1; " +
-                "leave it out, or set encryptionKeyVersion to 0 and bring your own keys",
+                "leave it out, or set encryptionKeyVersion to 0 to configure encryption yourself",
         ]);
     });
 });

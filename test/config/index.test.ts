@@ -75,7 +75,7 @@ describe("parseConfig", () => {
         assert.throws(() => configOf({ controlPlaneNodes: 2, podSubnet: "10.0.0.0/33" }), {
             message: [
                 "Pulumi.dev.yaml has 2 problems:",
-                "  controlPlaneNodes: 2 cannot keep quorum; use 1, 3, 5 or 7",
+                "  controlPlaneNodes: 2 is even, but etcd should have an odd count; use 1, 3, 5 or 7",
                 '  podSubnet: "10.0.0.0/33" is not an IPv4 CIDR; for example 10.244.0.0/16',
             ].join("\n"),
         });
@@ -94,7 +94,7 @@ describe("parseConfig", () => {
                 message: [
                     "Pulumi.dev.yaml has 2 problems:",
                     '  cni: "weave" is not known; use flannel or cilium or none',
-                    '  workerLabels: rack: YAML reads 012 as 10; write "012" in quotes, or 10',
+                    '  workerLabels: rack: YAML reads 012 as 10; write "012" in quotes, or write 10',
                 ].join("\n"),
             },
         );
@@ -123,7 +123,7 @@ describe("readConfig", () => {
 
         assert.throws(
             () => readConfig(platforms),
-            /so keys that begin with pulumi-kubeadm: are ignored; write "name: pulumi-kubeadm"/,
+            /so Pulumi ignores all "pulumi-kubeadm:" config keys; write "name: pulumi-kubeadm"/,
         );
     });
 

@@ -26,13 +26,13 @@ config:
 `;
 
         assert.deepEqual(misreadNumbers(file, "project", config), [
-            'clusterName: YAML reads 007 as 7; write "007" in quotes, or 7',
-            'workerNodes: YAML reads 010 as 8; write "010" in quotes, or 8',
-            'workerLabels: rack: YAML reads 012 as 10; write "012" in quotes, or 10',
-            'workerLabels: release: YAML reads 1.10 as 1.1; write "1.10" in quotes, or 1.1',
-            'workerLabels: asset: YAML reads 0012345 as 5349; write "0012345" in quotes, or 5349',
-            'workerLabels: id: YAML reads 0x1F as 31; write "0x1F" in quotes, or 31',
-            'apiServerExtraArgs: audit-log-maxage: YAML reads 030 as 24; write "030" in quotes, or 24',
+            'clusterName: YAML reads 007 as 7; write "007" in quotes, or write 7',
+            'workerNodes: YAML reads 010 as 8; write "010" in quotes, or write 8',
+            'workerLabels: rack: YAML reads 012 as 10; write "012" in quotes, or write 10',
+            'workerLabels: release: YAML reads 1.10 as 1.1; write "1.10" in quotes, or write 1.1',
+            'workerLabels: asset: YAML reads 0012345 as 5349; write "0012345" in quotes, or write 5349',
+            'workerLabels: id: YAML reads 0x1F as 31; write "0x1F" in quotes, or write 31',
+            'apiServerExtraArgs: audit-log-maxage: YAML reads 030 as 24; write "030" in quotes, or write 24',
         ]);
     });
 
@@ -54,7 +54,7 @@ config:
             const file = `config: { project:apiServerExtraArgs: { oidc-client-id: ${typed} } }`;
 
             assert.deepEqual(misreadNumbers(file, "project", { apiServerExtraArgs: { "oidc-client-id": read } }), [
-                `apiServerExtraArgs: oidc-client-id: YAML reads ${typed} as ${read}; write "${typed}" in quotes, or ${read}`,
+                `apiServerExtraArgs: oidc-client-id: YAML reads ${typed} as ${read}; write "${typed}" in quotes, or write ${read}`,
             ]);
         });
     }
@@ -70,7 +70,7 @@ config:
     ]) {
         it(`are refused in each form of a key: ${line}`, () => {
             assert.deepEqual(misreadNumbers(`config:\n  ${line}`, "project", config), [
-                `${path}: YAML reads 012 as 10; write "012" in quotes, or 10`,
+                `${path}: YAML reads 012 as 10; write "012" in quotes, or write 10`,
             ]);
         });
     }

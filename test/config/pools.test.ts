@@ -147,9 +147,10 @@ describe("a pool", () => {
             title: "its maxUnavailable is zero",
             given: { workerMaxUnavailable: "0", workerPools: { gpu: { count: 1, maxUnavailable: "0%" } } },
             expected: [
-                'workerMaxUnavailable: "0" is neither a positive number of nodes nor a percentage; for example 2 or 25%',
+                'workerMaxUnavailable: "0" is neither a positive number of nodes nor a percentage; ' +
+                    "use a value like 2 or 25%",
                 'workerPools: gpu: maxUnavailable: "0%" is neither a positive number of nodes nor a percentage; ' +
-                    "for example 2 or 25%",
+                    "use a value like 2 or 25%",
             ],
         },
         {
@@ -188,14 +189,14 @@ describe("a pool", () => {
             given: { workerPools: { gpu: { count: 61 } } },
             expected: [
                 "localSubnet: 172.30.0.0/24 has addresses for 60 nodes in workerPools, but the cluster has 61; " +
-                    "shrink workerPools and increase workerNodes instead",
+                    "move some to workerNodes, which has a separate address range",
             ],
         },
         {
             title: "the pod subnet has no room for it",
             given: { podSubnet: "10.244.0.0/21", workerPools: { gpu: { count: 4 } } },
             expected: [
-                "podSubnet: 10.244.0.0/21 has room for 8 nodes with a /24 each, but the cluster needs 9; use a /20 or a shorter prefix",
+                "podSubnet: 10.244.0.0/21 has room for 8 nodes with a /24 each, but the cluster needs 9; use a /20 or a larger subnet",
             ],
         },
     ];
@@ -336,8 +337,8 @@ describe("the keys withoutNodes and replace", () => {
             title: "withoutNodes names a control plane",
             given: { withoutNodes: ["control-plane-2"] },
             expected: [
-                "withoutNodes: control-plane-2 is a control plane, and removing it would leave an even number of control planes; " +
-                    'reduce controlPlaneNodes, or add the node to the "replace" list to rebuild it',
+                "withoutNodes: control-plane-2 is a control plane, but only workers can be listed; remove the entry " +
+                    '(to shrink the cluster, lower controlPlaneNodes; to rebuild the node, list it in "replace")',
             ],
         },
         {

@@ -7,7 +7,7 @@ describe("warnings about the configuration", () => {
     const workerPools = { gpu: { count: 1, kubelet: { evictionHard } } };
     const lost =
         "kubelet: evictionHard turns off the default thresholds for nodefs.available, nodefs.inodesFree, imagefs.available, " +
-        "imagefs.inodesFree; set mergeDefaultEvictionSettings to true to keep them, or to false to disable them";
+        "imagefs.inodesFree; set mergeDefaultEvictionSettings to true to keep them, or to false to silence this warning";
     const cases: [Record<string, unknown>, string[]][] = [
         [{ hardened: true }, []],
         [{ kubelet: { evictionHard } }, [lost]],

@@ -89,7 +89,7 @@ const mistakes: readonly Mistake[] = [
         title: "a parent without an alias",
         edit: { parent: true },
         command: upWithPreview,
-        refusal: /add Pulumi aliases if you moved or renamed the component/,
+        refusal: /if you moved or renamed the KubeadmCluster, add Pulumi aliases/,
         wayOut: (owner) => {
             owner.runs({ alias: true });
             assert.deepEqual(owner.stack.log(), []);

@@ -97,7 +97,7 @@ const mistakes: readonly Mistake[] = [
         title: "an edit with an outdated state",
         given: useOutdatedState,
         edit: flag,
-        refusal: /state: this Pulumi state is outdated: its serial .* is 1, but the cluster has 2/,
+        refusal: /state: this Pulumi state is outdated: its serial .* is 1, but the cluster has recorded serial 2/,
         wayOut: (owner) => {
             owner.stack.simulate("record", undefined);
             owner.runs();
@@ -125,7 +125,7 @@ const mistakes: readonly Mistake[] = [
         title: "a state from before a newer release",
         given: simulate("record", '{"format":"5","serial":"3"}'),
         edit: flag,
-        refusal: /the cluster was updated with state format 5/,
+        refusal: /a newer pulumi-kubeadm release updated the cluster with state format 5/,
     },
     {
         title: "a skipped minor after an upgrade with --target",
@@ -179,7 +179,7 @@ const mistakes: readonly Mistake[] = [
         title: "two control planes",
         edit: { controlPlaneNodes: 2 },
         command: preview,
-        refusal: /controlPlaneNodes: 2 cannot keep quorum; use 1, 3, 5/,
+        refusal: /controlPlaneNodes: 2 is even, but etcd should have an odd count; use 1, 3, 5/,
     },
     {
         title: "swapped entries of hosts",

@@ -30,7 +30,7 @@ const edits: readonly Edit[] = [
         expected: `dev: changes 3 machines
 
 1. control-plane-1 to control-plane-3: kube-apiserver restarts, one node at a time (apiServerExtraArgs)
-   the API may pause for a few seconds at a time
+   the Kubernetes API may stop responding for a few seconds at a time
 
 ClusterConfiguration of control-plane-1 to control-plane-3
      - name: shutdown-send-retry-after
@@ -101,7 +101,7 @@ ClusterConfiguration of control-plane-1 to control-plane-3
         expected: `dev: changes 1 machine, and part of the update cannot be undone
 
 1. control-plane-1: the node leaves the cluster, and rejoins on another machine, one node at a time (replace) CANNOT BE UNDONE
-   the API may pause for a few seconds at a time; its pods move to other nodes
+   the Kubernetes API may stop responding for a few seconds at a time; its pods move to other nodes
    data lost: any etcd snapshots on the machine, local PersistentVolumes, hostPath and emptyDir volumes, and everything else on the machine's disks
 `,
     },
@@ -129,7 +129,7 @@ haproxy.cfg of load-balancer
 
 1. load-balancer: HAProxy reloads, connections stay open
 2. control-plane-2, control-plane-3: the node is drained and leaves the cluster CANNOT BE UNDONE
-   the API may pause for a few seconds at a time; its pods move to other nodes
+   the Kubernetes API may stop responding for a few seconds at a time; its pods move to other nodes
    data lost: any etcd snapshots on the machine, local PersistentVolumes, hostPath and emptyDir volumes, and everything else on the machine's disks
 
 haproxy.cfg of load-balancer
@@ -167,7 +167,7 @@ KubeletConfiguration of control-plane-1 to control-plane-3, worker-1, worker-2
         edit: { workerLabels: { disk: "ssd" }, workerTaints: ["a=b:NoSchedule"] },
         expected: `dev: changes 2 machines
 
-1. worker-1, worker-2: its labels and taints are set
+1. worker-1, worker-2: the configured labels and taints are applied
 
 labels of worker-1, worker-2
 +disk: ssd
@@ -225,7 +225,7 @@ haproxy.cfg of load-balancer
 
   Pulumi.dev.yaml has 2 problems:
     unknown key workerNode; did you mean workerNodes?
-    controlPlaneNodes: 2 cannot keep quorum; use 1, 3, 5 or 7
+    controlPlaneNodes: 2 is even, but etcd should have an odd count; use 1, 3, 5 or 7
 `,
     },
     {
@@ -234,7 +234,7 @@ haproxy.cfg of load-balancer
         expected: `dev: changes 5 machines, and part of the update cannot be undone
 
 1. control-plane-1 to control-plane-3: the static pods and the kubelet restart, one node at a time (kubernetesVersion ${defaultKubernetes} to 1.37.99) CANNOT BE UNDONE
-   the API may pause for a few seconds at a time
+   the Kubernetes API may stop responding for a few seconds at a time
 2. worker-1, worker-2: the kubelet restarts (kubernetesVersion ${defaultKubernetes} to 1.37.99) CANNOT BE UNDONE
 
 ClusterConfiguration of control-plane-1 to control-plane-3
@@ -289,7 +289,7 @@ const etcdEdits: readonly Edit[] = [
 1. etcd-1 to etcd-3: its configuration is reconciled, and services restart if needed
 2. etcd-4, etcd-5: joins etcd as a new member
 3. control-plane-1 to control-plane-3: kube-apiserver restarts, one node at a time (etcdNodes 3 to 5)
-   the API may pause for a few seconds at a time
+   the Kubernetes API may stop responding for a few seconds at a time
 
 ClusterConfiguration of control-plane-1 to control-plane-3
        - https://172.30.0.32:2379
@@ -307,7 +307,7 @@ ClusterConfiguration of control-plane-1 to control-plane-3
 
 1. etcd-1: its configuration is reconciled, and services restart if needed
 2. control-plane-1 to control-plane-3: kube-apiserver restarts, one node at a time (etcdNodes 3 to 1)
-   the API may pause for a few seconds at a time
+   the Kubernetes API may stop responding for a few seconds at a time
 3. etcd-2, etcd-3: the member leaves etcd CANNOT BE UNDONE
    data lost: any etcd snapshots on the machine, and everything else on its disks
 
@@ -443,7 +443,7 @@ describe("the review of an edit, as the real engine previews it", function () {
             const after = reviewed(withKey("third"));
 
             assert.deepEqual(differences(before, after), [
-                "~ control-plane-1 to control-plane-3: same Pulumi operations, but with a different secret, input or program version",
+                "~ control-plane-1 to control-plane-3: same operations as in the saved review, but a secret or another input differs",
             ]);
             assert.doesNotMatch(JSON.stringify([before, after]), /second|third/);
         });

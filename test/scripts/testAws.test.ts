@@ -67,7 +67,7 @@ describe("npm run test:aws", () => {
         [
             "already has tagged resources",
             "describe-instances) echo i-1 ;;",
-            /another run have the tag pulumi-kubeadm: awstest: i-1\n/,
+            /another run still exist \(tag pulumi-kubeadm=awstest\): i-1\n/,
         ],
         ["does not allow listing tagged resources", "list-roles) exit 254 ;;", /permission to list/],
     ] as const) {

@@ -69,7 +69,7 @@ export async function adopt(stack: Stack, { dryRun, userAgent }: AdoptOptions): 
     console.log(
         dryRun
             ? "Nothing was written."
-            : "No machine was changed. Next, run npm start, which takes an etcd snapshot and restarts nothing (docs/tasks/adopt.md).",
+            : "No machine was changed. Next, run npm start to record the cluster in the Pulumi state and take an etcd snapshot. Nothing will restart (docs/tasks/adopt.md).",
     );
     return 0;
 }
@@ -78,7 +78,7 @@ export async function adopt(stack: Stack, { dryRun, userAgent }: AdoptOptions): 
 async function openEmptyStack(stack: Stack, creates: boolean): Promise<Fields> {
     if (!stack.isProgram) {
         throw new Error(
-            "the adopt command writes its settings to a stack file, but your Pulumi program sets them in code; run this command in a project created from the pulumi-kubeadm template",
+            "adopt does not support your own Pulumi program, because it writes the cluster's settings to a stack file; adopt and manage the cluster in a project created from the template (docs/commands.md)",
         );
     }
     requireStackFile(stack);
@@ -102,7 +102,7 @@ async function openEmptyStack(stack: Stack, creates: boolean): Promise<Fields> {
     }
     if (resources.some(({ type }) => !type.startsWith("pulumi:"))) {
         throw new Error(
-            `stack ${stack.name} already has a cluster or a part of one; run npm stop -- --keep-cluster to empty the stack. Nothing was written`,
+            `stack ${stack.name} already has resources, perhaps from a failed npm start; adopt needs an empty stack. Run npm stop -- --keep-cluster, which removes the stack but does not touch the machines`,
         );
     }
     return fieldsOf(values);
@@ -120,7 +120,7 @@ function inputProblems(file: Fields, userAgent: string | undefined): string[] {
             .filter((name) => roleOf(name) !== "other" && !/^[a-z0-9-]+-[1-9]\d{0,3}$/.test(name))
             .map(
                 (name) =>
-                    `hosts: rename "${name}" to match its role: admin, control-plane-N, worker-N or POOL-N; this does not rename the Kubernetes Node`,
+                    `hosts: "${name}" is not a valid name; use a name like control-plane-1, worker-1 or POOL-1, or admin for a machine that only runs kubectl. The Kubernetes Node keeps its name`,
             ),
         ...messagesOf([
             [!names.includes("control-plane-1"), "hosts: control-plane-1 is missing; list all machines of the cluster"],

@@ -35,7 +35,7 @@ export function countsOf({ members }: Seen, config: ClusterConfig): Fields {
     };
 }
 
-/** Finds the node names, kubelet flags and control plane taints that the running cluster has but `config` lacks. */
+/** Returns the config values to add for the cluster's custom Node names, kubelet flags and control plane taints. */
 export function nodeSettingsOf(seen: Seen, config: ClusterConfig): Fields {
     const configured = kubeletFlagsOf(config);
     const flags = seen.members.map((machine) => beyond(extraFlags(machine), configured[machine.name]));

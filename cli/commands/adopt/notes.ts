@@ -89,7 +89,10 @@ function missingKeys(machine: SeenMachine, config: ClusterConfig): string[] {
         )
         .filter((text) => !configured.includes(text));
     return messagesOf([
-        [settings.some((text) => !text.includes(".auth]")), `the settings from ${folder} under the "containerd" key`],
+        [
+            settings.some((text) => !text.includes(".auth]")),
+            `the containerd settings found in ${folder}; add them under the "containerd" key`,
+        ],
         [settings.some((text) => text.includes(".auth]")) && isEmpty(config.registryLogins), "registryLogins"],
         [has(`${folder}environment`) && config.httpProxy === undefined, "httpProxy"],
         [has("/etc/sysctl.d/") && isEmpty(config.sysctls), "sysctls"],
@@ -131,7 +134,7 @@ function kubeletNotes({ kubelet, isOurs }: Seen, machine: SeenMachine): string[]
         .filter(([path, value]) => !expected.includes(path) && value !== "/run/systemd/resolve/resolv.conf")
         .map(
             ([path]) =>
-                `${path} in /var/lib/kubelet/config.yaml differs from the kubelet-config ConfigMap; set it under the "kubelet" or "workerPools" key`,
+                `the kubelet setting ${path} differs between /var/lib/kubelet/config.yaml and the kubelet-config ConfigMap; to keep the node's value, add it under "kubelet" or "workerPools" in the stack file`,
         );
 }
 

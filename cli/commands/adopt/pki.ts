@@ -60,7 +60,7 @@ function fileRefusals({ controlPlanes }: Seen, machine: SeenMachine, path: strin
     return messagesOf([
         [
             count > 1,
-            `${path} has several ${path.endsWith(".crt") ? "certificates" : "keys"}; finish the rotation, or keep only the one used for signing`,
+            `${path} has several ${path.endsWith(".crt") ? "certificates" : "public keys"}, but only one is supported; finish any rotation in progress, or keep only the one that matches its .key file on the control planes`,
         ],
         [
             content(machine) !== content(first),

@@ -16,7 +16,7 @@ export interface Plan {
     readonly refusals: readonly string[];
     /** All values of the new stack file, with secrets in plain text. */
     readonly values: Fields;
-    /** Notes on cluster settings that `values` does not cover. */
+    /** Warnings for the user about settings that the running cluster has, but the new stack file lacks. */
     readonly notes: readonly string[];
 }
 

@@ -22,7 +22,7 @@ import {
 } from "./seen";
 import { kubeadmDnsAddress } from "./uploaded";
 
-const kubespray = "(a default of Kubespray)";
+const kubespray = "(common in clusters built with Kubespray)";
 const kubeletFile = "/var/lib/kubelet/config.yaml";
 
 /** The reasons why the cluster cannot be adopted, except those that config validation reports. */
@@ -69,13 +69,13 @@ function clusterRefusals({ cluster, kubelet, kubeProxy, isOurs, machines, worklo
         [at(cluster, "etcd.external") !== undefined, "external etcd cannot be adopted"],
         [
             certificates !== "/etc/kubernetes/pki",
-            `the certificates are in ${certificates}, not in /etc/kubernetes/pki ${kubespray}`,
+            `the certificates are in ${certificates} ${kubespray}, but only /etc/kubernetes/pki is supported`,
         ],
         [pods === "", "kubeadm-config has no networking.podSubnet; add the range that your pod network uses"],
         [kubeProxy?.["mode"] === "ipvs", `kube-proxy uses IPVS ${kubespray}; change its mode to nftables or iptables`],
         [
             !isOurs && dns !== undefined && dns !== expectedDns,
-            `pods use node-local DNS ${kubespray} or another DNS Service at ${dns ?? ""}; the DNS address must be ${expectedDns}`,
+            `clusterDNS in kubelet-config is ${dns ?? ""}, but must be kubeadm's default, ${expectedDns}; node-local DNS is not supported ${kubespray}`,
         ],
         [
             at(cluster, "dns.disabled") === true || !workloads.has("kube-system/coredns"),
@@ -83,7 +83,7 @@ function clusterRefusals({ cluster, kubelet, kubeProxy, isOurs, machines, worklo
         ],
         [
             !isOurs && machines.some(({ name }) => name === loadBalancer),
-            `hosts: the stack would overwrite HAProxy on ${loadBalancer}; to prevent that, rename the host to "admin" (a host with that name only runs kubectl)`,
+            `hosts: the stack would overwrite your load balancer with its own HAProxy; to keep yours, rename the entry "${loadBalancer}" to "admin"`,
         ],
     ]);
 }
@@ -112,7 +112,7 @@ function nodeRefusals(seen: Seen, machine: SeenMachine): string[] {
         ],
         [
             isControlPlane !== seen.controlPlanes.includes(machine),
-            `wrong role; name this machine ${isControlPlane ? "control-plane" : "worker"}-N under the "hosts" key`,
+            `this machine's name does not match its role in the cluster; rename its entry under "hosts" to ${isControlPlane ? "control-plane" : "worker"}-N`,
         ],
         [!runtime.startsWith("containerd:"), `the runtime is ${runtime}; only containerd is supported`],
         [
@@ -140,16 +140,19 @@ function controlPlaneRefusals(seen: Seen, machine: SeenMachine): string[] {
         ],
         [
             hasEtcd && (etcd.flags["data-dir"] !== "/var/lib/etcd" || !etcd.hostPaths.includes("/var/lib/etcd")),
-            "etcd's data directory is not /var/lib/etcd",
+            "etcd's data directory must be /var/lib/etcd on the host and in the pod; the stack supports no other path",
         ],
-        [hasEtcd && name !== "" && etcd.flags["name"] !== name, `the etcd member is not named after its Node, ${name}`],
+        [
+            hasEtcd && name !== "" && etcd.flags["name"] !== name,
+            `etcd's --name must be the Node's name, ${name}; the stack supports no other member name`,
+        ],
         [
             apiServer.tag !== "" && advertised !== `${machine.address}:${apiServerPort}`,
             `the API server advertises ${advertised}, not ${machine.address}:${apiServerPort}`,
         ],
         [
             editedFlags(seen, machine, "kube-apiserver").includes("encryption-provider-config"),
-            "encryption-provider-config is only in the API server's manifest, so regenerating the manifest would make Secrets unreadable; add the flag and its volume to kubeadm-config",
+            "the API server's --encryption-provider-config is missing from kubeadm-config; add the flag and its volume there, or kubeadm will drop them and Secrets will become unreadable",
         ],
     ]);
 }
@@ -162,10 +165,10 @@ function machineRefusals(machine: SeenMachine): string[] {
         .find((folder) => /^(\/usr(\/local)?)?\/bin\/?$/.test(folder));
     return messagesOf([
         [entry(machine, "kubelet-command") === "", "the kubelet is not running"],
-        [config !== kubeletFile, `the kubelet reads ${config}, not ${kubeletFile} ${kubespray}`],
+        [config !== kubeletFile, `the kubelet reads ${config} ${kubespray}; its --config must be ${kubeletFile}`],
         [
             /\/\/(localhost|127\.)/.test(entry(machine, "kubelet-server")),
-            `the kubelet reaches the API through localhost ${kubespray}`,
+            `the kubelet reaches the API through localhost ${kubespray}; a local API proxy is not supported`,
         ],
         ["/etc/etcd.env" in machine.entries, `etcd runs as a host service instead of a static pod ${kubespray}`],
         [
@@ -186,8 +189,7 @@ function machineRefusals(machine: SeenMachine): string[] {
 
 function containerdRefusals(machine: SeenMachine): string[] {
     const settings = containerdSettings(entry(machine, "containerd"));
-    // Skip the checks if pulumi-kubeadm wrote this containerd configuration. Adoption keeps its custom settings,
-    // because they come from the `containerd` config key or from files that adoption does not change.
+    // A containerd configuration that pulumi-kubeadm itself wrote is always safe to adopt.
     if (hasOurContainerd(machine)) {
         return [];
     }

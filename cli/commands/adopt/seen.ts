@@ -84,7 +84,10 @@ export function filesIn({ entries }: SeenMachine, prefix: string): string[] {
     return Object.keys(entries).flatMap((path) => (path.startsWith(prefix) ? path.slice(prefix.length) : []));
 }
 
-/** Parses a machine's YAML file. Ignores syntax errors, whose messages could quote secrets from the file. */
+/**
+ * Parses a machine's YAML file. If the file has syntax errors, returns whatever could be parsed. The errors are not
+ * reported, because they could quote secrets.
+ */
 export function yamlFile(machine: SeenMachine, path: string): Fields {
     return fieldsOf(parseDocument(entry(machine, path), { logLevel: "silent" }).toJS());
 }
@@ -116,7 +119,7 @@ export function staticPod(
     };
 }
 
-/** Parses the output of `containerd config`, which has one setting on each line. Removes all quotes. */
+/** Parses the TOML from `containerd config dump` into a map from dotted path to value. Removes all quotes. */
 export function containerdSettings(dump: string): Map<string, string> {
     const settings = new Map<string, string>();
     let table = "";

@@ -23,13 +23,14 @@ export function configOf(values: Fields): ClusterConfig {
 }
 
 /**
- * Returns the stack file's values, updated to match the running cluster. `live` holds the cluster's current kubeadm,
- * kubelet and kube-proxy settings, in the stack file's format.
+ * Returns the stack file's values, updated to match the running cluster.
+ * @param seen The raw data read from the cluster.
+ * @param live The cluster's kubeadm, kubelet and kube-proxy configuration, already converted to stack file values.
  */
 export function settingsOf(seen: Seen, file: Fields, live: Fields): Fields {
     const pinned = ["clusterName", "kubernetesVersion", "keyAlgorithm"].map((key) => [key, textAt(live, key)] as const);
-    // Each function derives some config values from the cluster, given the values found so far. The order matters:
-    // `ownFeatures` must detect `hardened: true` first, or `differences` would list the hardening flags as extra args.
+    // Each function derives more config values from the cluster and from the values found so far. Keep the order.
+    // For example, `hardened: true` must be detected early, or the flags that it implies would be saved as extra args.
     const steps: ((config: ClusterConfig, values: Fields) => Fields)[] = [
         (config) => ({ adoption: "observe", ...Object.fromEntries(pinned), ...countsOf(seen, config) }),
         (config) => (seen.isOurs ? beyond(ownFeatures(seen), config) : { cni: "none", metricsServer: "none" }),
@@ -63,8 +64,7 @@ function merge(values: Fields, added: Fields): Fields {
 }
 
 function ownFeatures({ workloads, addons, machines }: Seen): Fields {
-    // Set `cni` to flannel only if pulumi-kubeadm is a field manager of the flannel DaemonSet. Otherwise the user
-    // installed flannel.
+    // Ignore a flannel that the user installed: its DaemonSet does not have pulumi-kubeadm as a field manager.
     const hasFlannel = workloads.get("kube-flannel/kube-flannel-ds")?.includes("pulumi-kubeadm") === true;
     const virtualAddress = machines
         .map((machine) => entry(machine, "virtual-address").replace(/\/.*/, ""))
@@ -78,7 +78,7 @@ function ownFeatures({ workloads, addons, machines }: Seen): Fields {
     };
 }
 
-/** Detects the cluster's values for the config keys whose defaults depend on `cni` and `hardened`. */
+/** Reads from the cluster the settings whose defaults depend on the config keys `hardened` and `cni`. */
 function dependentFeatures(seen: Seen, { cni }: ClusterConfig): Fields {
     const networkPolicies = seen.workloads.has("kube-system/network-policies") ? "enforced" : "none";
     return { encryptionKeyVersion: encryptionKeysOf(seen).length, ...(cni === "flannel" ? { networkPolicies } : {}) };

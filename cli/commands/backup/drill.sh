@@ -31,7 +31,7 @@ unpack_programs() {
   tar --extract --no-same-owner --directory etcd --strip-components 1 \
     --file "$mirror/github.com/etcd-io/etcd/releases/download/v$ETCD_RELEASE/etcd-v$ETCD_RELEASE-linux-$architecture.tar.gz"
   tar --extract --no-same-owner --directory image --file "$mirror/images/registry.k8s.io/kube-apiserver:v$KUBERNETES_VERSION.tar"
-  # Extract the kube-apiserver binary. Try every file of the image, since it is not known which layer holds the binary.
+  # Extract the kube-apiserver binary. Any layer could hold it, so try to untar each blob of the image archive.
   while read -r layer; do
     tar --extract --no-same-owner --directory root --file "$layer" --wildcards '*usr/local/bin/*' 2>/dev/null || true
   done < <(find image -type f)
@@ -44,8 +44,8 @@ start_etcd() {
   wait_until etcdctl get health || give_up "etcd does not start from the snapshot" etcd.log
 }
 
-# Prints the number of objects of each kind. Keys are /registry/KIND/... or /registry/GROUP/KIND/..., but nodes and
-# endpoints are stored under legacy names.
+# Prints the number of objects of each kind, by counting the etcd keys /registry/[GROUP/]KIND/...
+# In these keys, nodes are called "minions" and endpoints are called "services/endpoints".
 count_objects() {
   etcdctl get /registry/ --prefix --keys-only --command-timeout 5m | grep . >keys || give_up "the snapshot has no Kubernetes objects" keys
   echo "etcd $ETCD_RELEASE has restored $(wc -l <keys) objects:"

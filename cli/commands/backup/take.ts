@@ -17,15 +17,15 @@ export interface RemoteSnapshot {
 }
 
 /**
- * Takes a snapshot on the first etcd member that is part of a quorum. If etcd has lost its quorum, uses the member with
- * the latest revision, whose data may be stale.
+ * Takes an etcd snapshot on the first member that is healthy. If there is none, as after a loss of quorum, uses the
+ * member with the latest revision. That snapshot may be stale.
  */
 export async function takeSnapshot(members: readonly Member[]): Promise<RemoteSnapshot> {
     const current = await takeOnFirst(members, ["current"]);
     if (current !== undefined) {
         return current;
     }
-    console.error("no etcd member has a quorum; using the member with the latest revision");
+    console.error("no etcd member could take an up-to-date snapshot; trying the member with the latest revision");
     const latest = await takeOnFirst(await byLatestRevision(members), []);
     if (latest === undefined) {
         throw new Error("no etcd member could take a snapshot; see their errors above");

@@ -7,7 +7,7 @@ export const cisCommand: CommandDefinition = {
     examples: [["kube-bench_0.15.6_linux_amd64.tar.gz", "Check all nodes"]],
     exitCodes: {
         0: "all checks passed, apart from documented known failures",
-        1: "at least one check failed that is not documented as a known failure",
+        1: "a check failed for no known reason (marked NOT EXPLAINED in the report)",
         2: "the checks did not run",
     },
     errorCode: 2,

@@ -24,8 +24,7 @@ interface Results {
 
 /** The checks that fail in every cluster, each with its reason. */
 const knownFailures: Readonly<Record<string, string>> = {
-    "1.1.12":
-        "kubeadm runs etcd as root, and only root can read its data; a dedicated etcd user would not restrict access further",
+    "1.1.12": "expected: kubeadm runs etcd as root, so root owns etcd's data directory. No other user can read it",
 };
 
 /** The checks that pass only if the cluster sets `hardened: true`. */
@@ -42,8 +41,8 @@ export function checksIn(machine: string, json: string): Check[] {
 }
 
 /**
- * Formats the CIS results: totals for each machine, then the failed checks. `unexplained` counts the checks that failed
- * for no known reason (see `knownFailures` and `passWhenHardened`).
+ * Formats the CIS results: totals for each machine, then each failed check with its reason, if one is known.
+ * `unexplained` is the number of failed checks without a known reason.
  */
 export function reportOf(checks: readonly Check[], isHardened: boolean): { text: string; unexplained: number } {
     const counts = [...new Set(checks.map(({ machine }) => machine))].map((name) => {
@@ -63,6 +62,6 @@ export function reportOf(checks: readonly Check[], isHardened: boolean): { text:
         ({ title, machines, reason }) => `${title}\n  on ${machines.join(", ")}\n  ${reason ?? "NOT EXPLAINED"}`,
     );
     const unexplained = failures.filter(({ reason }) => reason === undefined).length;
-    const summary = `${benchmark}: ${failures.length} failed, ${unexplained} of them unexpectedly`;
+    const summary = `${benchmark}: ${failures.length} failed, ${unexplained} of them for no known reason`;
     return { text: [counts.join("\n"), ...lines, summary].join("\n\n"), unexplained };
 }

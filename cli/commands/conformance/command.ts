@@ -6,13 +6,17 @@ export const conformanceCommand: CommandDefinition = {
     name: "conformance",
     summary: "run the Kubernetes conformance suite",
     description:
-        "Runs the Kubernetes conformance suite on the cluster, in batches. A second run continues with the specs that have not passed. --online downloads the suite; --offline builds the suite from source, along with replacements for its test images.",
+        "Runs the Kubernetes conformance suite on the cluster, in batches. Results are saved, so a later run skips the specs that have passed. By default, the suite is downloaded if possible. With --offline, the suite and substitutes for its container images are built from source.",
     examples: [
-        ["--yes", "Run all specs that have not passed yet"],
+        ["--yes", "Start or resume the suite, and allow it to disrupt workloads"],
         ["--yes --only sig-network", "Run the networking specs"],
         ["--gateway", "Run the core HTTP tests of Gateway API"],
     ],
-    exitCodes: { 0: "all specs passed", 1: "a spec failed or has not run", 2: "the suite did not run" },
+    exitCodes: {
+        0: "all specs passed",
+        1: "a spec failed, or some specs are still to be run",
+        2: "an error kept the suite from running",
+    },
     errorCode: 2,
     selectsCluster: true,
     configure(command) {

@@ -45,7 +45,10 @@ export class GatewayCluster {
         }
     }
 
-    /** The cluster's CoreDNS image, or "". The tests use this image because it is known to be available to nodes. */
+    /**
+     * The image of the coredns Deployment, or "" if that Deployment does not exist. The test suite gets this image as
+     * --coredns-image, because the nodes are known to have access to it.
+     */
     corednsImage(): Promise<string> {
         return this.get(
             "jsonpath={.spec.template.spec.containers[0].image}",

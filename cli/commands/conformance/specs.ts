@@ -19,12 +19,16 @@ interface SpecReport {
 }
 
 /**
- * The maximum number of specs in one batch. Results are saved after each batch. Batches of parallel specs are large,
- * because each batch ends with minutes of waiting for its slowest spec.
+ * The maximum number of specs in one batch. Results are saved after each batch.
+ * A parallel batch ends with minutes of waiting for its slowest spec, so a few large batches are faster than many small
+ * ones.
  */
 const specsInPart = { parallel: 200, serial: 10 };
 
-/** The finished specs in Ginkgo's JSON report. A spec that skips itself counts as failed. */
+/**
+ * The finished specs in Ginkgo's JSON report. A spec that skips itself while running counts as failed, because
+ * conformance requires every spec to pass.
+ */
 export function resultsIn(json: string): Result[] {
     const suites = JSON.parse(json) as readonly { readonly SpecReports: readonly SpecReport[] | null }[];
     return suites

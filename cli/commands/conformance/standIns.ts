@@ -34,8 +34,8 @@ export async function serveStandIns(
 }
 
 /**
- * Serves a test suite's locally built images to the nodes. Returns the registry prefix that the nodes pull from, or
- * undefined if there are no such images.
+ * Starts a temporary registry for a test suite's locally built images, and connects the nodes to it through SSH.
+ * Returns the prefix for image names, as the nodes see it, or undefined if the suite has no such images.
  */
 export async function serveImages(
     programs: string,
@@ -75,8 +75,8 @@ function forward(node: DescribedMachine, port: number, signal: AbortSignal): Pro
     return new Promise((resolve, reject) => {
         ssh.stdout.once("data", resolve);
         ssh.on("error", reject).once("close", () => {
-            const needs = `the node's sshd must allow TCP forwarding, and ${onNode} must be free on the node`;
-            reject(new Error(`${node.name} cannot reach the test image registry; see the ssh error above; ${needs}`));
+            const needs = `the node's sshd must allow TCP forwarding, and nothing else may listen on ${onNode}`;
+            reject(new Error(`cannot serve images to ${node.name} over SSH; see the ssh error above; ${needs}`));
         });
     });
 }

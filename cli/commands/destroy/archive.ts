@@ -25,18 +25,15 @@ export function savedStateFile({ folder }: Stack): string {
 }
 
 /**
- * Whether to archive the stack's files before deleting them. A stack with `platform: local` is archived only if it has
- * encrypted config values, an exported Pulumi state (state.json), or backups from an earlier cluster.
+ * Whether to keep a copy of `.state/STACK` when the stack is destroyed. True, except for a disposable cluster
+ * (`platform: local`) that has no secrets, saved state or older backups to lose.
  */
 export function needsArchive(stack: Stack, { platform, encryptedKeys, resources }: StackSummary): boolean {
     const hasOrphanedBackups = resources === 0 && existsSync(join(stack.folder, "backups"));
     return platform !== "local" || encryptedKeys !== "" || existsSync(savedStateFile(stack)) || hasOrphanedBackups;
 }
 
-/**
- * Saves the exported Pulumi state as state.json, and keeps the previous file as state.older-TIME.json. If an earlier
- * destroy stopped halfway, state.json is left unchanged and the export is saved as state.partial-TIME.json.
- */
+/** Saves the exported Pulumi state as state.json. An existing state.json is kept as state.older-TIME.json. */
 export function saveState(stack: Stack, exported: string): void {
     const current = parseState(exported);
     if (current.resources.length === 0) {
@@ -45,6 +42,7 @@ export function saveState(stack: Stack, exported: string): void {
     makeStackFolder(stack);
     const file = savedStateFile(stack);
     const saved = readIfPresent(file);
+    // An interrupted destroy may already have saved a more complete state. Do not overwrite that file.
     if (isRemainderOf(parseState(saved), current)) {
         replaceFile(join(stack.folder, `state.partial-${Date.now()}.json`), exported);
     } else {

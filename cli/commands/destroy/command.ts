@@ -6,7 +6,7 @@ export const destroyCommand: CommandDefinition = {
     name: "destroy",
     summary: "destroy the cluster (npm stop)",
     description:
-        "Destroys the cluster and removes its stack. If platform is 'hosts' or 'aws', this command asks for confirmation (when run in a terminal), and archives the last Pulumi state, the stack's passphrase and the backups. A cluster that is still being adopted keeps running, as with --keep-cluster.",
+        "Destroys the cluster and removes its stack. On platforms 'hosts' and 'aws', it asks for confirmation in a terminal. On those platforms it also keeps the Pulumi state, passphrase and backups in .state/STACK@TIME. If the stack has not finished taking over an existing cluster (npm run adopt), --keep-cluster is implied.",
     examples: [
         ["", "Destroy the cluster of stack dev"],
         ["--stack staging --dry-run", "Show what would be deleted"],
@@ -20,7 +20,7 @@ export const destroyCommand: CommandDefinition = {
     configure: (command) => {
         command
             .option("--dry-run", "only preview the destroy")
-            .option("--keep-cluster", "archive and remove the stack, but change no machine; requires platform: hosts")
+            .option("--keep-cluster", "remove the stack, but leave the cluster running; requires platform: hosts")
             .option("-y, --yes", "skip the confirmation prompt");
         addSourceOptions(command);
     },

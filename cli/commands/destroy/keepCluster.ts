@@ -8,8 +8,8 @@ import { saveState } from "./archive";
 /** Saves the Pulumi state and removes the stack without deleting its resources. The machines are not changed. */
 export async function removeStackOnly(stack: Stack, summary: StackSummary, hasYesFlag: boolean): Promise<void> {
     const question =
-        `This archives and removes stack ${stack.qualifiedName}. Its cluster keeps running, and no machine is changed.\n` +
-        `Type the stack's name, ${stack.name}, to remove it:`;
+        `This removes stack ${stack.qualifiedName} after saving a copy of its state. The cluster keeps running unchanged.\n` +
+        `To remove the stack, type its name, ${stack.name}:`;
     if (shouldAsk(summary, hasYesFlag) && !(await isConfirmed(question, stack.name))) {
         throw new Error("not confirmed, so nothing was changed");
     }
@@ -25,5 +25,7 @@ export async function removeStackOnly(stack: Stack, summary: StackSummary, hasYe
     const state = JSON.parse(exported) as { readonly deployment: object };
     const deployment = { ...state.deployment, resources: [], pending_operations: [] };
     await pulumiOutput(stack, ["stack", "import"], JSON.stringify({ ...state, deployment }));
-    console.log("the empty stack stays in Pulumi Cloud, because the archived state is encrypted with that stack's key");
+    console.log(
+        "the empty stack was kept in Pulumi Cloud, because it holds the key that decrypts the archived state.json",
+    );
 }

@@ -24,7 +24,7 @@ export async function refuseLoadBalancers(stack: Stack, clusterName: string): Pr
         .map((line) => line.split(" ", 2).join(" "));
     if (owners.length > 0) {
         throw new Error(
-            `AWS has load balancers for ${owners.join(", ")}; the load balancers would outlive the cluster, so nothing was destroyed. Delete these Kubernetes objects, then run npm stop again. If the load balancer controller is no longer running, delete the load balancers in AWS and remove the finalizers of these objects`,
+            `nothing was destroyed, because the AWS load balancers of these Kubernetes objects would be left behind: ${owners.join(", ")}. Delete the objects, then try again. If the load balancer controller is down, delete the load balancers in AWS and remove the objects' finalizers`,
         );
     }
 }

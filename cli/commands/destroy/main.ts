@@ -93,8 +93,8 @@ async function findStack(stack: Stack, options: DestroyOptions): Promise<StackSu
     if (!existsSync(stack.folder) && usesBuiltInBackend(stack)) {
         return undefined;
     }
-    // A missing Pulumi state is an error, unless state.json exists. That file shows that an earlier destroy exported
-    // the state, and may have removed the stack before it was interrupted.
+    // An interrupted destroy may have removed the stack already, after saving a backup of the state. If that backup
+    // exists, a missing state is not an error.
     if (!existsSync(savedStateFile(stack))) {
         refuseMissingState(stack);
     }
@@ -111,7 +111,7 @@ async function findStack(stack: Stack, options: DestroyOptions): Promise<StackSu
     // Refuse early: Pulumi would delete unprotected resources before failing at a protected one.
     if (summary.protectedResources !== "") {
         throw new Error(
-            `stack ${stack.name} has protected resources (${summary.protectedResources}), so nothing was destroyed; set "deletionProtection: false" and run npm start first. If you protected the resources by hand, use npm run pulumi -- state unprotect`,
+            `stack ${stack.name} was not destroyed, because these resources are protected: ${summary.protectedResources}. Set "deletionProtection: false" and apply it with npm start. If you protected them by hand, use npm run pulumi -- state unprotect`,
         );
     }
     return summary;
@@ -137,7 +137,7 @@ async function destroyResources(stack: Stack, summary: StackSummary, { yes }: De
     await runPulumi(stack, ["destroy", "--yes", "--skip-preview"]);
     if (isArchived && summary.secretsProvider === "service") {
         console.log(
-            "the empty stack stays in Pulumi Cloud, because the archived state is encrypted with that stack's key",
+            "the empty stack was kept in Pulumi Cloud, because it holds the key that decrypts the archived state.json",
         );
     } else {
         await runPulumi(stack, ["stack", "rm", "--yes", "--preserve-config"]);
@@ -146,8 +146,8 @@ async function destroyResources(stack: Stack, summary: StackSummary, { yes }: De
 
 /**
  * Removes containers and networks that an interrupted `pulumi up` created but never saved in the Pulumi state.
- * Call this only if `.state/STACK` exists. Otherwise the containers with this cluster's name may have been created from
- * another git checkout.
+ * Call this only if `.state/STACK` shows that the stack was used in this git checkout. Another checkout may have a
+ * cluster of the same name.
  */
 async function removeUnrecordedContainers(stack: Stack, { platform, clusterName }: StackSummary): Promise<void> {
     if (platform !== "local" || !(await isDockerRunning())) {

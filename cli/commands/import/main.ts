@@ -49,7 +49,7 @@ function report({ unneeded, notes, skipped, problems }: Conversion): string {
     const lines = (all: readonly FieldNote[]): string[] => all.map(({ field, reason }) => `${field}: ${reason}`);
     const sections = [
         ["Not needed", lines(unneeded)],
-        ["Carried over, with a difference", lines(notes)],
+        ["Carried over, with side effects", lines(notes)],
         ["Not carried over", lines(skipped)],
         ["Correct these values, which would fail validation", problems],
     ] as const;

@@ -33,7 +33,7 @@ export async function mirror(stack: Stack, given: GivenOptions): Promise<number>
     }
     if (config.mirror === undefined && neededImages(config).every(({ mirrors }) => mirrors.length === 0)) {
         throw new Error(
-            `stack ${stack.name} has no mirror to fill: the "mirror" key is not set, and registryMirrors covers none of the cluster's images; see docs/closed-networks.md`,
+            `stack ${stack.name} has no mirror for the cluster's software; set the config key "mirror" for files, or "registryMirrors" for images (docs/closed-networks.md)`,
         );
     }
     if (!options.onlyChecks) {
@@ -46,7 +46,7 @@ export async function mirror(stack: Stack, given: GivenOptions): Promise<number>
 async function readConfig(stack: Stack): Promise<ClusterConfig> {
     if (!stack.isProgram) {
         throw new Error(
-            "the mirror command reads a stack file and cannot see the KubeadmCluster arguments in your code; run it in a pulumi-kubeadm project whose stack file has the same settings (docs/closed-networks.md)",
+            "the mirror command reads a stack file and cannot see the KubeadmCluster arguments in your own Pulumi program; create a separate project from the pulumi-kubeadm template, put the same settings in its stack file, and run the command there (docs/closed-networks.md)",
         );
     }
     requireStackFile(stack);
@@ -95,7 +95,7 @@ async function report(config: ClusterConfig, { architectures, into }: Options): 
     const repair =
         into === undefined
             ? "to add the missing files, run again with --into FOLDER, the folder that the web server serves"
-            : `copy ${into} to the web server`;
+            : `copy ${into} to the mirror's web server`;
     const lines = [
         ...(config.mirror === undefined ? ["files are downloaded from upstream: the `mirror` key is not set"] : []),
         ...unmirrored.map(

@@ -33,7 +33,7 @@ export function readOptions(values: GivenOptions): Options {
         throw new Error(`--from: ${from} has no ${checksumFile}; give a folder filled by scripts/download-mirror.sh`);
     }
     if (authfile !== undefined && !existsSync(authfile)) {
-        throw new Error(`--authfile: there is no ${authfile}; to create it, run skopeo login --authfile FILE HOST`);
+        throw new Error(`--authfile: ${authfile} does not exist; create it with skopeo login --authfile FILE HOST`);
     }
     return { into, from, authfile, onlyChecks, architectures: values.architecture?.map(architectureOf) };
 }

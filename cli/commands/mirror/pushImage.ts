@@ -26,7 +26,7 @@ export async function pushImage(
         const archive = from === undefined ? undefined : linkArchive(from, image, folder);
         if (archive !== undefined && image.name === traefikImage && (await isOfflineBuild(archive))) {
             throw new Error(
-                "the image archive contains an older Traefik that was built from source and lacks security fixes; run scripts/download-mirror.sh --addons to replace the archive, or leave out --from",
+                "the --from folder has an older Traefik from an offline build, which lacks security fixes; replace it with scripts/download-mirror.sh --addons, or omit --from to pull the official image",
             );
         }
         const args = copyArguments(image, registry, { archive, authfile });
@@ -38,7 +38,9 @@ export async function pushImage(
     });
 }
 
-/** The arguments of `skopeo copy`. An image pulled from upstream keeps all its architectures and its digest. */
+/**
+ * The arguments of `skopeo copy`. Reads the image from `archive` if given, and otherwise from its upstream registry.
+ */
 export function copyArguments(
     image: NeededImage,
     { api, login }: Registry,
@@ -47,7 +49,7 @@ export function copyArguments(
     const [, version, ...project] = api.pathname.split("/");
     if (version !== "v2") {
         throw new Error(
-            `the path of ${api.href} does not begin with /v2, so skopeo cannot push; use the registry's own tools`,
+            `skopeo cannot push to ${api.href}, because the path of this registryMirrors URL does not begin with /v2; push with the registry's own tools`,
         );
     }
     const logins = authfile ?? (login === undefined ? undefined : secretFile);

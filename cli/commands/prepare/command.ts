@@ -6,15 +6,18 @@ import type { PrepareOptions } from "./main";
 /** The `prepare` command, hidden from the help. Tests, benchmarks and scripts/download-mirror.sh use it. */
 export const prepareCommand: CommandDefinition = {
     name: "prepare",
-    summary: "install missing tools, then run a program",
+    summary: "install missing tools, then run the command given after --",
     description:
         "Installs the same tools as `up`, then runs a program with the project's Pulumi CLI first on PATH. " +
-        "Does not change the stack.",
+        "Exits with that program's exit code. Does not change the stack.",
     examples: [
-        ["--offline -- npx mocha test/e2e/cluster.test.ts", "Run tests with software built from source"],
+        ["--offline -- npx mocha test/e2e/cluster.test.ts", "Build the tools from source, then run a test"],
         ["--list-software amd64 --kubernetes 1.36.4", "List the files and images needed for Kubernetes 1.36.4"],
     ],
-    exitCodes: { 0: "success", 1: "installation failed; otherwise the given program's exit code is returned" },
+    exitCodes: {
+        0: "success",
+        1: "installation failed",
+    },
     errorCode: 1,
     isHidden: true,
     configure(command) {

@@ -39,15 +39,13 @@ export async function pulumi(stack: Stack, args: readonly string[]): Promise<num
     return 0;
 }
 
-/**
- * Runs `pulumi config`. Pulumi writes its encryption salt into Pulumi.STACK.yaml, but with the default backend (in
- * `.state/`) the salt must stay out of git. So Pulumi edits a copy, which is then written back without the salt.
- */
+/** Runs `pulumi config`. With the default backend, Pulumi edits a private copy of Pulumi.STACK.yaml. */
 async function configure(stack: Stack, args: readonly string[]): Promise<void> {
     const before = readIfPresent(workingStackFile(stack));
     await runPulumi(stack, withFlags(args, configFlags(stack)));
     const after = readIfPresent(workingStackFile(stack));
     if (usesBuiltInBackend(stack) && after !== before) {
+        // Copy the edits to the real stack file. Omit the encryption salt, to keep it out of git.
         replaceFile(stack.file, withoutSalt(after), statSync(stack.file).mode);
     }
 }

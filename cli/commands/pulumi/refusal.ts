@@ -1,7 +1,6 @@
 /**
  * Returns an error message if the `pulumi` arguments contain `--stack` or `stack rename`.
- * Pass undefined as `stackName` to allow `stack rename`. This is for stacks that belong to the user's own Pulumi
- * program.
+ * @param stackName Undefined if the user runs their own Pulumi program. Such a stack may be renamed.
  */
 export function refusalOf(args: readonly string[], stackName: string | undefined): string | undefined {
     const own = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;

@@ -4,7 +4,7 @@ export const rebootCommand: CommandDefinition = {
     name: "reboot",
     summary: "reboot nodes and etcd members, one at a time",
     description:
-        "Drains and reboots nodes and etcd members one at a time. A machine is rebooted only while all others are healthy. After an interruption, run this command without arguments to continue.",
+        "Reboots nodes and etcd members one at a time. Each node is drained first. A machine is rebooted only while all others are healthy. After an interruption, run this command without arguments to continue.",
     examples: [
         ["", "Reboot the machines whose operating system requires it"],
         ["worker-1 worker-2", "Reboot these machines"],

@@ -46,7 +46,7 @@ export function obstacles(described: Described, seen: Observation): string[] {
     const drained = (valueOf(seen.api)?.nodes ?? []).filter(({ drainedFor }) => drainedFor !== undefined);
     return [
         ...problemsIn(blockingSections, described, seen),
-        ...drained.map(({ name }) => `${name}: is still drained, because a reboot or pulumi up has not finished`),
+        ...drained.map(({ name }) => `${name}: is still drained by an unfinished npm run reboot or pulumi up`),
     ];
 }
 

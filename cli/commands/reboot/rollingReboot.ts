@@ -4,7 +4,7 @@ import type { MachineReport } from "../../health/report";
 import { reportOf, type Observation } from "../../health/observation";
 import { etcdObstacles, isInProgress, obstacles, queueOf } from "./plan";
 
-/** The steps of one machine's reboot, in order. "request" marks the machine as needing a reboot. */
+/** The steps of one machine's reboot, in order. "request" only creates the file /run/reboot-required. */
 export type Action = "request" | "drain" | "reboot" | "uncordon";
 
 export interface Rebootable {

@@ -4,7 +4,7 @@ import type { RepairOptions } from "./main";
 
 export const repairCommand: CommandDefinition = {
     name: "repair",
-    summary: "restore deleted, edited or stopped parts of the cluster",
+    summary: "fix drift, such as stopped services or edited files",
     description:
         "Lists the repairs needed to restore the configured state, asks for confirmation, and changes only what is wrong. This command deletes no data. For problems with Kubernetes objects that you created, it only prints advice.",
     examples: [

@@ -26,7 +26,7 @@ export async function freeEtcd(etcd: Etcd): Promise<void> {
     }
     if (members.some(({ sizeBytes, quotaBytes }) => sizeBytes >= quotaBytes)) {
         throw new Error(
-            "etcd is still full; delete objects that you do not need and run npm run repair again, then raise quota-backend-bytes in etcdExtraArgs",
+            "etcd is still full; delete Kubernetes objects that you do not need, and run npm run repair again. Raise quota-backend-bytes in etcdExtraArgs only afterwards, because pulumi up fails while etcd is full",
         );
     }
     await etcd.act(first, "disarm");

@@ -44,7 +44,7 @@ async function ask(): Promise<true> {
         throw new Error("nothing was changed, because confirming requires a terminal; run npm run repair -- --yes");
     }
     if (!(await isConfirmed("Type yes to make these repairs:", "yes"))) {
-        throw new Error("not confirmed, so these repairs were not made");
+        throw new Error("you did not type yes, so the repairs listed above were not made");
     }
     return true;
 }

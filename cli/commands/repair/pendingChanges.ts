@@ -1,9 +1,6 @@
 import { nameOf, type Preview, typeOf } from "../../review/preview";
 
-/**
- * Lists the resources that `pulumi up` would change even without a repair. Leaves out Command resources that would only
- * rerun an unchanged script, because such a rerun may be left over from an interrupted repair.
- */
+/** Lists the resources with unapplied changes. `npm run repair` must not apply such changes as a side effect. */
 export function pendingChanges({ steps, plan }: Preview): string[] {
     const changes = steps.filter(({ op, urn }) => {
         const {
@@ -16,9 +13,9 @@ export function pendingChanges({ steps, plan }: Preview): string[] {
             deletes?: string[];
         };
         const inputs = [...Object.keys({ ...adds, ...updates }), ...deletes];
-        // Ignore updates to the Commands that set sysctls. They take another Command's ID as an input, so they are
-        // updated whenever that Command reruns.
+        // A sysctl update is not a change by the user: it follows every rerun of a node's setup script.
         const isFollower = /-sysctls(-globs)?$/.test(urn) && op === "update";
+        // If only `triggers` differs, the script is unchanged. An interrupted repair can cause such a difference.
         const isRerun = op.includes("replace") && rerunnable.test(urn) && inputs.every((name) => name === "triggers");
         const isStep = typeOf(urn).startsWith("command:") && /kubeadm:(index|platforms):/.test(urn);
         return !["same", "read", "refresh"].includes(op) && !(isStep && (isRerun || isFollower));
@@ -27,7 +24,7 @@ export function pendingChanges({ steps, plan }: Preview): string[] {
 }
 
 /**
- * Matches the URNs of the Command resources that a repair may rerun. Pulumi reruns a Command by replacing it, which
- * also runs its delete script. The other Commands are excluded because their delete script could remove a node.
+ * Matches the URNs of the Command resources that a repair may rerun. A rerun replaces the Command, which runs its
+ * delete script. So this pattern must never match `worker-1-admit`, for example, whose delete script removes the node.
  */
 const rerunnable = /-(prepare|settle|membership|rollout|haproxy|address|declare|dns|apply|start|serve|install)$/;

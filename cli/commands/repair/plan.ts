@@ -1,11 +1,18 @@
 import type { Finding } from "../../health/finding";
 import type { Fix } from "../../health/fix";
 
-/**
- * The order in which fixes run: systemd services, then etcd, then anything that writes to the Kubernetes API. Each
- * entry is a `MachineAction` or the `kind` of a `Fix`.
- */
-const order = ["forget", "start", "etcd", "grant-admin", "register", "node", "pod", "object", "step"];
+/** The order in which fixes run. Services and etcd come first, because the later fixes need the Kubernetes API. */
+const order = [
+    "forget", // Mark a binary as not installed, so that "step" reinstalls it.
+    "start", // Start a systemd unit.
+    "etcd", // Free space in etcd.
+    "grant-admin", // Recreate the administrators' ClusterRoleBinding.
+    "register", // Recreate a deleted Node.
+    "node", // Set a Node's labels and taints.
+    "pod", // Recreate a pod.
+    "object", // Undo manual edits of a Kubernetes object.
+    "step", // Rerun a setup script.
+];
 
 /** The fixes for these findings, each once and in a safe order. Findings that were already `attempted` are skipped. */
 export function planRepair(findings: readonly Finding[], attempted: readonly Finding[] = []): Fix[] {
@@ -17,8 +24,8 @@ export function planRepair(findings: readonly Finding[], attempted: readonly Fin
         if (fix.kind !== "machine") {
             return order.indexOf(fix.kind);
         }
-        // If the Node object was deleted, delay starting its kubelet until the "register" fix has reset the machine's
-        // pod network. Otherwise the kubelet would recreate the Node before that reset.
+        // Postpone kubelet fixes until a deleted Node has been recreated ("node" comes after "register").
+        // Otherwise the kubelet would register while its machine still uses the old pod subnet.
         return order.indexOf(fix.target === "kubelet" && deleted.includes(fix.machine) ? "node" : fix.action);
     };
     return [...new Map(fixes.map((fix) => [JSON.stringify(fix), fix])).values()].sort(
@@ -31,8 +38,8 @@ export function describeFix(fix: Fix): string {
         case "machine":
             return {
                 start: `enable and start ${fix.target ?? ""} on ${fix.machine}`,
-                forget: `mark ${fix.target ?? ""} on ${fix.machine} for reinstallation`,
-                register: `reset the pod network of ${fix.machine} and restart its kubelet, which registers the Node`,
+                forget: `schedule ${fix.target ?? ""} for reinstallation on ${fix.machine}`,
+                register: `recreate the deleted Node ${fix.machine} by resetting the machine's pod network and restarting the kubelet`,
                 "grant-admin": `recreate the ClusterRoleBinding kubeadm:cluster-admins with kubectl on ${fix.machine}`,
             }[fix.action];
         case "etcd":

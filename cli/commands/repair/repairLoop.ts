@@ -42,10 +42,7 @@ export async function repairLoop(cluster: Repairable): Promise<number> {
     return Math.max(exitCodes[health], succeeded ? 0 : exitCodes.wrong);
 }
 
-/**
- * Polls until the cluster is healthy, at most `checks` times, and returns the latest findings. Stops early if two polls
- * in a row find that the same further fixes are needed.
- */
+/** Polls until the cluster is healthy, at most `checks` times, and returns the latest findings. */
 async function awaitRecovery(
     cluster: Repairable,
     attempted: readonly Finding[],
@@ -55,6 +52,8 @@ async function awaitRecovery(
     for (let check = 1; ; check += 1) {
         const findings = await cluster.check();
         const plan = planRepair(findings, attempted).map(describeFix).join();
+        // Waiting will not help if further fixes are needed. Confirm that with a second poll, because a problem may be
+        // temporary.
         if (healthOf(findings) === "healthy" || check >= checks || (plan !== "" && plan === previous)) {
             return findings;
         }

@@ -24,9 +24,8 @@ export async function rerunSteps(steps: readonly string[], paths: readonly strin
     const urns = steps.flatMap((step) => described.inventory?.urnOf(step) ?? []);
     const objects = described.inventory?.objects.filter(({ path }) => paths.includes(path)) ?? [];
     if (objects.some(({ manager }) => manager === "kubeadm")) {
-        // These annotations record which configuration kubeadm last applied. Remove them, so that kubeadm recreates its
-        // objects the next time the node setup script (settle.sh) runs on a control plane. Do this before the check for
-        // pending changes: if that check fails, the `--replace` command that it suggests needs the annotations gone too.
+        // kubeadm reapplies its objects, such as CoreDNS, only if these checksum annotations are outdated or missing.
+        // Remove them before the checks below: if a check fails, the user may finish the repair with `pulumi up`.
         await patchObject(access, pathOf(stubOf("ConfigMap", "kubeadm-config")), () =>
             withoutAnnotations("pulumi-kubeadm/described", "pulumi-kubeadm/addons"),
         );
@@ -46,7 +45,8 @@ export async function rerunSteps(steps: readonly string[], paths: readonly strin
 }
 
 async function refuseOtherChanges({ stack }: Target, urns: readonly string[]): Promise<void> {
-    // Preview without --replace, to see only real changes. That flag makes every input of a replaced resource look new.
+    // The repair runs `pulumi up --replace`, but this preview omits that flag. With the flag, every input of a replaced
+    // resource would look new, even if the user changed nothing.
     const preview = await previewStack(stack);
     const { refused } = reviewOf(stack.name, preview);
     if (refused.length > 0 || preview.plan === undefined) {
@@ -56,9 +56,9 @@ async function refuseOtherChanges({ stack }: Target, urns: readonly string[]): P
     if (pending.length > 0) {
         const flags = urns.map((urn) => ` --replace ${quote(urn)}`).join("");
         throw new Error(
-            `the repair did not run pulumi up, because the update would also change ${pending.slice(0, 3).join(", ")}${pending.length > 3 ? " and more" : ""}.\n` +
-                "To see those changes, run npm run review. Revert or apply them, then repair again.\n" +
-                `If applying them fails because of the damage, apply them and rerun the repair steps in one update: npm start --${flags}`,
+            `the repair stopped: it needs pulumi up, which would also apply pending changes to ${pending.slice(0, 3).join(", ")}${pending.length > 3 ? " and more" : ""}.\n` +
+                "See them with npm run review. Revert or apply them, then rerun npm run repair.\n" +
+                `If they cannot be applied to the broken cluster, apply them together with the repair: npm start --${flags}`,
         );
     }
 }

@@ -9,7 +9,7 @@ export const reviewCommand: CommandDefinition = {
     summary: "show what pulumi up would do to each machine",
     description: "Shows what pulumi up would do to each machine. Changes nothing.",
     examples: [
-        ["--stack prod", "Review the edited configuration"],
+        ["--stack prod", "Show the planned changes for stack prod"],
         ["--markdown --save review.json", "Print the review as Markdown, and save it for use with up --reviewed"],
     ],
     exitCodes: {

@@ -93,7 +93,7 @@ export function snapshotRows({ etcdMembers }: Described, seen: Observation, heal
 export interface DriftRow {
     readonly machine: string;
     readonly health: Health;
-    /** The number of files whose checksums `pulumi up` saved on the machine; null if none were saved. */
+    /** How many files are checked for drift; null if `pulumi up` has not recorded their checksums. */
     readonly files: number | null;
     readonly changed: readonly ChangedFile[];
 }

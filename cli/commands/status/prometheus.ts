@@ -29,7 +29,11 @@ export function prometheus(status: Status): string {
             [{}, Number(status.health === "healthy")],
         ]),
         ...gauge("status_timestamp_seconds", "When the cluster was checked.", [[{}, seconds(status.at)]]),
-        ...gauge("findings", "The number of problems found or checks that could not run.", counts),
+        ...gauge(
+            "findings",
+            "Number of findings in each section of the status report, such as etcd. Severity is wrong (a problem), unknown (a check could not run) or note.",
+            counts,
+        ),
         ...gauge("node_healthy", "1 if the node is healthy.", healthy("node", status.nodes)),
         ...gauge("etcd_member_healthy", "1 if the etcd member is healthy.", healthy("member", status.etcd)),
         ...gauge("snapshot_timestamp_seconds", "When the machine's newest etcd snapshot was taken.", snapshots),

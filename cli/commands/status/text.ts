@@ -35,7 +35,7 @@ function tableText(table: Table): string {
         [machine, "health", ...others].map((column) => column.toUpperCase()),
         ...shown.map(({ health, cells: [name = "", ...cells] }) => [name, labels[health], ...cells]),
     ].map((line) => line.map((cell) => (cell === "" ? "-" : cell)));
-    const more = healthy.length === 0 ? [] : [`${healthy.length} more are ok`];
+    const more = healthy.length === 0 ? [] : [`${healthy.length} more rows are ok`];
     return [table.title, ...aligned(lines), ...more].join("\n");
 }
 

@@ -20,11 +20,11 @@ export function upgradeFindings(to: string, facts: Facts, described: Described, 
     const oldEtcd = described.etcdMembers.flatMap((name) => {
         const { version = "" } = memberOn(name, seen) ?? {};
         return version !== "" && compareVersions(version, etcdMinimum) < 0
-            ? `${name} runs etcd ${version}, and at least ${etcdMinimum} is required; run npm start before you change kubernetesVersion`
+            ? `${name} runs etcd ${version}, but the upgrade requires at least etcd ${etcdMinimum}; run npm start to update etcd before you change kubernetesVersion`
             : [];
     });
-    // Validate the settings for both versions, and report only the errors that the target version adds. This filters
-    // out false errors caused by missing secrets: the settings are read from the stack outputs, which omit secrets.
+    // The settings come from the stack outputs, which omit secrets, so validation can report false errors. Those occur
+    // with the current Kubernetes version too. So report only the errors that are new with the target version.
     const withoutVersions = (text: string): string => text.replaceAll(/\b1\.\d+[\w.-]*/g, "");
     const known = settingProblems(facts, from).map(withoutVersions);
     const settings = settingProblems(facts, to).filter((text) => !known.includes(withoutVersions(text)));

@@ -39,7 +39,7 @@ export async function confirmUpdate(stack: Stack, flags: readonly string[]): Pro
     const review = await reviewStack(stack, previewFlags(flags)).catch((error: unknown) => {
         console.error(error instanceof Error ? error.message : error);
         throw new Error(
-            "the review failed, so nothing was changed; to skip the review and confirmation, run npm start -- --yes",
+            "the update could not be previewed, so nothing was changed; to update without a preview or confirmation, run npm start -- --yes",
         );
     });
     process.stderr.write(text(review));

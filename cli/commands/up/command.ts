@@ -7,7 +7,7 @@ export const upCommand: CommandDefinition = {
     name: "up",
     summary: "create or update the cluster (npm start)",
     description:
-        "Checks this computer, installs what is missing, runs pulumi up and writes the kubeconfig. When run in a terminal with platform 'hosts' or 'aws', this command first shows the planned changes, and asks for confirmation if any is irreversible.",
+        "Checks the prerequisites on this computer, and installs missing tools such as Pulumi. Then runs pulumi up and writes the kubeconfig. When run in a terminal with platform 'hosts' or 'aws', this command first shows the planned changes, and asks for confirmation if any is irreversible.",
     examples: [
         ["", "Create the cluster of stack dev"],
         ["--stack prod --reviewed review.json", "Apply exactly what was reviewed"],

@@ -18,7 +18,7 @@ export async function confirmNewStack(stack: Stack, asks: boolean): Promise<void
         return;
     }
     say(
-        `warning: the state of stack ${stack.name} is missing: ${sign}, but the selected backend has no such stack. If the cluster is still running, you have selected the wrong backend or organization.`,
+        `warning: the selected backend has no stack ${stack.name}, although ${sign}. If the cluster is still running, you have selected the wrong backend or organization. If the cluster was destroyed, ignore this warning.`,
     );
     if (asks && !(await isConfirmed("Type yes to create a new stack and cluster:", "yes"))) {
         throw new Error("not confirmed, so nothing was changed");

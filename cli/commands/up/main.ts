@@ -46,7 +46,8 @@ export async function up(stack: Stack, options: UpOptions, args: readonly string
     if (isFirstRun && !isAdopted(summary)) {
         say("This computer is ready. Pulumi now creates the cluster, which takes about 2 min:");
     }
-    // With policies enabled, run a preview first. Otherwise a violation would stop `pulumi up` halfway.
+    // Preview only to catch policy violations, which would otherwise stop the update halfway.
+    // With --reviewed, a preview has already run.
     const preview = reviewed === undefined && hasPolicies(stack) ? [] : ["--skip-preview"];
     const policies = await policyFlags(stack, flags);
     await runPulumi(stack, [

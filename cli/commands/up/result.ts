@@ -32,15 +32,15 @@ export async function showResult(stack: Stack): Promise<void> {
     const [edit, stop] =
         cluster.facts.adoption === "observe"
             ? [
-                  "manage      updates do not change the nodes yet; to allow that, set `adoption: manage` in",
-                  `detach      ${npm} stop (removes the stack, but leaves the cluster running)`,
+                  "manage      Pulumi does not change the nodes yet; to allow changes, set `adoption: manage` in",
+                  `detach      ${npm} stop (with "adoption: observe", this leaves the cluster running)`,
               ]
             : ["change      edit", `stop        ${npm} stop`];
     console.log(`
-  endpoint    https://${cluster.endpoint} for the nodes, ${/^ *server: (.*)/m.exec(cluster.kubeconfig)?.[1] ?? ""} for you
+  endpoint    https://${cluster.endpoint} from the nodes, ${/^ *server: (.*)/m.exec(cluster.kubeconfig)?.[1] ?? ""} from this computer
   kubeconfig  .state/${name}/kubeconfig
-  look        ${npm} run kubectl -- get pods --all-namespaces
-              ${npm} run pulumi -- stack output sshCommands
+  inspect     ${npm} run kubectl -- get pods --all-namespaces
+  ssh         ${npm} run pulumi -- stack output sshCommands
   ${edit} Pulumi.${name}.yaml, ${npm} run review, then ${npm} start
   ${stop}`);
 }

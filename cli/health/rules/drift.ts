@@ -21,7 +21,7 @@ export const driftRule: Rule = ({ machines }, seen) =>
                     section: "drift",
                     subject,
                     what: "cannot be checked for drift, because the machine has no saved file checksums",
-                    repair: "the checksums will be saved the next time npm start reconfigures this machine",
+                    repair: "no action is needed: drift checks begin once npm start has reconfigured this machine",
                 },
             ];
         }
@@ -35,7 +35,7 @@ function changed(machine: DescribedMachine, { path, state }: ChangedFile): Findi
             severity: "note",
             section: "drift",
             subject,
-            what: `${path} is a static pod manifest that is not in the configuration`,
+            what: `${path} is a static pod manifest that the stack does not manage`,
             repair: `the kubelet runs every manifest in that folder, including backup copies; if you do not want this pod, run mv ${quote(path)} /root on the machine`,
         };
     }

@@ -108,7 +108,7 @@ function listFindings({ etcdMembers }: Described, answering: readonly [string, E
             ...finding,
             subject,
             what: "is not a member of etcd",
-            repair: "run npm start to add the member; if the node has already joined the Kubernetes cluster, replace its machine instead, which deletes its etcd snapshots and may destroy its local volumes",
+            repair: "if the machine has not joined the cluster yet, run npm start. Otherwise replace the machine, which deletes its etcd snapshots and may destroy its local volumes",
         }));
     const unexpected = members
         .filter(({ name }) => !etcdMembers.includes(name))
@@ -118,8 +118,8 @@ function listFindings({ etcdMembers }: Described, answering: readonly [string, E
             what:
                 name === ""
                     ? "is a member of etcd, but has never started"
-                    : "is a member of etcd, but not in the configuration",
-            repair: `if the member is left over from an earlier machine, run this on ${answering[0]?.[0] ?? ""}: env $(cat /usr/local/lib/pulumi-kubeadm/etcd-snapshot.conf) etcdctl member remove ${hex(id)}`,
+                    : "is a member of etcd, but not in the stack configuration",
+            repair: `if the member's machine was removed or replaced, run this on ${answering[0]?.[0] ?? ""}: env $(cat /usr/local/lib/pulumi-kubeadm/etcd-snapshot.conf) etcdctl member remove ${hex(id)}`,
         }));
     const learners = members
         .filter(({ name, isLearner }) => isLearner && etcdMembers.includes(name))

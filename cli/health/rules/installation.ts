@@ -84,12 +84,9 @@ export const installationRule: Rule = (described, seen) =>
         ];
     });
 
-/**
- * The fixes that restore a missing file. flannel's files are restored by recreating its pod. If that pod is not ready,
- * no fix is offered, since the pod is the real problem and another check reports it.
- */
 function restore(path: string, machine: DescribedMachine, seen: Observation): Fix[] {
     if (flannelFiles.includes(path)) {
+        // A new flannel pod rewrites these files. Skip an unready pod, which another check already reports.
         return (valueOf(seen.api)?.addonPods ?? [])
             .filter(({ namespace, node, isReady }) => namespace === "kube-flannel" && node === machine.name && isReady)
             .map(({ namespace, name }) => ({ kind: "pod", namespace, name }));

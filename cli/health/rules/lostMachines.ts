@@ -29,10 +29,7 @@ export const lostMachineRule: Rule = (described, seen) => {
     });
 };
 
-/**
- * Whether a machine was wiped: it has no certificates, no saved file checksums, and no file that marks it as part of
- * this cluster.
- */
+/** Whether a machine was wiped: its certificates and pulumi-kubeadm's bookkeeping files are all gone. */
 function isBlank({ claimsMachines }: Described, seen: Observation, name: string): boolean {
     const report = claimsMachines && reportOf(seen, name);
     return (

@@ -16,9 +16,9 @@ export const machineRule: Rule = (described, seen) =>
 
 /** For each role, a warning about the data that is lost if an unreachable machine is replaced. */
 const loss: Readonly<Record<DescribedMachine["role"], string>> = {
-    "control-plane": "; replacing the machine deletes its etcd snapshots and may destroy its local volumes",
+    "control-plane": "; replacing the machine deletes the etcd snapshots on its disk and may destroy its local volumes",
     worker: "; replacing the machine may destroy its local volumes",
-    etcd: "; replacing the machine deletes its etcd snapshots",
+    etcd: "; replacing the machine deletes the etcd snapshots on its disk",
     "load-balancer": "",
     bastion: "",
 };
@@ -28,7 +28,7 @@ function unreachable({ name, machineName = name, role }: DescribedMachine, seen:
     const lost =
         role === "bastion"
             ? ""
-            : `; if the machine is lost, add ${machineName} to the "replace" list, or point its entry in the "hosts" key at another machine, and run npm start${loss[role]}`;
+            : `; if the machine is lost, either add ${machineName} to the "replace" list or change its address in the "hosts" key. Then run npm start${loss[role]}`;
     return {
         severity: "unknown",
         section: sectionOf(role),
@@ -44,7 +44,7 @@ function failedChecks({ name, role }: DescribedMachine, { problems }: MachineRep
         section: sectionOf(role),
         subject: name,
         what: problem,
-        repair: "check this service on the machine",
+        repair: "check this service with systemctl status and journalctl on the machine",
     }));
 }
 

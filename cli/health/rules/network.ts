@@ -56,7 +56,7 @@ function withoutRules(node: string, lost: string, { name, namespace }: typeof ku
         subject: node,
         what: `the netfilter rules of ${name} are missing, so this node's pods cannot reach ${lost}`,
         repair:
-            `if a firewall reload removed the rules, they are restored within a minute; otherwise check the logs with ` +
+            `after a firewall reload, ${name} restores its rules within a minute; otherwise check the logs with ` +
             `npm run kubectl -- logs --namespace ${namespace} --selector k8s-app=${name} --prefix`,
     };
 }

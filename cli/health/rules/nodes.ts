@@ -71,7 +71,7 @@ function unlistedNodes(described: Described, nodes: readonly NodeObject[], at: D
             const removal = `npm run kubectl -- delete node ${node.name}`;
             if (!described.autoscalingPools.includes(node.selfJoinedFor)) {
                 const what = "is a node of the cluster, but not in the configuration";
-                const repair = `if pulumi up was interrupted, run npm start; otherwise find out who added the node; if its machine no longer exists, run ${removal}`;
+                const repair = `if pulumi up was interrupted, run npm start; otherwise find out who added the node. To remove a node whose machine no longer exists, run ${removal}`;
                 return [{ ...finding, what, repair }];
             }
             if (!node.isReady) {
@@ -86,7 +86,7 @@ function unlistedNodes(described: Described, nodes: readonly NodeObject[], at: D
                 ...finding,
                 severity: "note",
                 what: `kubelet ${node.kubeletVersion} is running, but ${version ?? "none"} is configured`,
-                repair: "AWS replaces the pool's instances gradually; if it does not, check the Auto Scaling group's instance refresh",
+                repair: "wait for AWS to replace the pool's instances; if none are being replaced, check the Auto Scaling group's instance refresh",
             };
             return [...pressureFindings(node), ...(node.kubeletVersion === version ? [] : [old])];
         });

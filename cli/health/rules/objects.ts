@@ -35,12 +35,12 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
     const live = objects.value;
     const serial = Number(live.get(statePath)?.data?.["serial"] ?? 0);
     if (serial > inventory.serial) {
-        const what = `this Pulumi state is outdated: its serial (revision number) is ${inventory.serial}, but the cluster was last updated from serial ${serial}`;
+        const what = `this Pulumi state is outdated: its serial (revision number) is ${inventory.serial}, but the cluster is already at serial ${serial}`;
         return [
             {
                 ...drift,
                 what,
-                repair: "use the latest copy of the Pulumi state (docs/tasks/protection.md)",
+                repair: "switch to the backend with the latest state, or restore that state (docs/tasks/protection.md)",
                 preventsRepair: true,
             },
         ];
@@ -54,27 +54,23 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
     ];
 };
 
-/**
- * Whether an object should exist. There are two addons that pulumi-kubeadm does not always install:
- * - metrics-server is skipped if a different Service already serves the metrics API.
- * - node-dns, a DaemonSet of extra CoreDNS pods, is skipped if the CoreDNS Deployment is scaled to 0. It is also
- *   skipped if a CoreDNS PodDisruptionBudget lacks an integer minAvailable. Kubernetes cannot evaluate such a budget
- *   for DaemonSet pods, so the budget would block evictions.
- */
+/** Whether an object should exist. False for the objects of an addon that pulumi-kubeadm skips in this cluster. */
 function isExpected({ step }: OwnedObject, live: Objects): boolean {
     if (step.startsWith("metrics-server-")) {
+        // Expect our metrics-server only if no other Service serves the metrics API.
         const service = live.get(metricsApiPath)?.spec?.service;
         return service === undefined || `${service.namespace}/${service.name}` === metricsService;
     }
+    // For DaemonSet pods, a PodDisruptionBudget supports only an integer minAvailable.
     const blocksDaemonSets = ({ spec = {} }: LiveObject): boolean =>
         JSON.stringify(spec.selector ?? {}).includes("kube-dns") && typeof spec.minAvailable !== "number";
+    // The per-node CoreDNS DaemonSet is not installed if CoreDNS is scaled to 0, or if its pods would block evictions.
     return step !== "dns" || !(stoppedDns(live).length > 0 || live.get(budgetsPath)?.items?.some(blocksDaemonSets));
 }
 
 function objectFindings(object: OwnedObject, live: LiveObject | undefined): Finding[] {
     const { title, path, step, manager } = object;
-    // The repair of an object that kubeadm created reapplies kubeadm's addons, including CoreDNS. The Pulumi resource
-    // "dns" must then run again, to restore pulumi-kubeadm's DNS settings and wait until the addons are ready.
+    // kubeadm reapplies all its objects together, including CoreDNS. The "dns" step then restores our DNS settings.
     const steps = manager === "kubeadm" ? [step, "dns"] : [step];
     const fixes: Fix[] = [{ kind: "object", path }, ...steps.map((name) => ({ kind: "step" as const, name }))];
     if (live === undefined) {
@@ -83,8 +79,8 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
     const { annotations = {} } = live.metadata;
     const edits = editsOf(object, live).map((edit) => ({ ...edit, name: fieldName(edit.path) }));
     const outermost = edits.filter(({ name }) => !edits.some((other) => name.startsWith(`${other.name}.`)));
-    // Check separately for a workload that was scaled to 0. `editsOf` misses that edit, because Kubernetes records no
-    // field manager for it.
+    // Scaling a workload to 0 leaves no trace in managedFields, so check the live replica count. Do this only if
+    // pulumi-kubeadm controls the replica count.
     const hasReplicas =
         object.manifest.spec?.replicas !== undefined || (manager === fieldManager && !object.allowsEdits);
     const isStopped = hasReplicas && live.spec?.replicas === 0;
@@ -101,17 +97,14 @@ function objectFindings(object: OwnedObject, live: LiveObject | undefined): Find
     const what = `${title} was edited: ${changes.slice(0, 3).join(", ")}${more}`;
     if (path === corefilePath) {
         const repair =
-            "pulumi up preserves this edit; to discard it, run npm run kubectl -- delete configmap --namespace kube-system coredns, then npm run repair";
+            "pulumi up keeps edits to this ConfigMap; to discard them, delete it with npm run kubectl -- delete configmap --namespace kube-system coredns, then recreate it with npm run repair";
         return [{ ...drift, severity: "note", what, repair }];
     }
     const advice = "to keep the edit, add it to the stack configuration; otherwise a repair or update may overwrite it";
     return [{ ...drift, what, ...repairedBy(fixes, advice) }];
 }
 
-/**
- * Reports unavailable pods in a workload that was installed from a Helm chart or manifest. The severity is "wrong" if
- * no pod is available, and "note" otherwise.
- */
+/** Reports unavailable pods in a workload that was installed from a Helm chart or manifest. */
 function unavailableWorkload({ title, manager, manifest }: OwnedObject, live: LiveObject | undefined): Finding[] {
     if (live === undefined || manager !== fieldManager || !workloadKinds.includes(manifest.kind)) {
         return [];

@@ -6,11 +6,11 @@ import type { Disk } from "../report";
 import type { Rule } from "./rule";
 
 const gibibyte = 1024 ** 3;
-/**
- * A disk is reported when less than 20% of its space is free, because the kubelet starts to evict pods at 15%. If at
- * least 10 GiB is still free, the report is only a note. Less than 10% free inodes is always a problem.
- */
-const leastFree = { ratio: 0.2, bytes: 10 * gibibyte, inodeRatio: 0.1 };
+const leastFree = {
+    ratio: 0.2, // Warn early: the kubelet starts evicting pods at 15% free space.
+    bytes: 10 * gibibyte, // With at least this much free space, a low ratio does not fail the health check.
+    inodeRatio: 0.1,
+};
 const skewSeconds = 5;
 
 /** Reports risks to the next update: full disks, clock skew, and objects such as webhooks that could block it. */

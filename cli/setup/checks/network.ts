@@ -14,7 +14,7 @@ export interface Route {
     readonly device: string;
     /** In CIDR notation; 0.0.0.0/0 is the default route. */
     readonly to: string;
-    /** Absent for a directly connected network. */
+    /** The IP address of the next hop. Absent for a directly connected network. */
     readonly gateway?: string;
 }
 
@@ -43,7 +43,7 @@ export function subnetFindings(localSubnet: string, networks: Networks): Finding
     }
     return routesTo(subnet, networks).map(({ to, device }) => ({
         isProblem: false,
-        text: `localSubnet: while the cluster runs, ${localSubnet} takes precedence over part of this computer's route to ${to} on ${device}`,
+        text: `localSubnet: ${localSubnet} overlaps this computer's route to ${to}, so the overlapping addresses are unreachable through ${device} while the cluster runs`,
     }));
 }
 

@@ -69,7 +69,7 @@ function ownEntries(file: unknown): [string, unknown][] {
     });
 }
 
-/** Parses YAML, reading numbers as Pulumi does. A number that would lose precision in JavaScript becomes a string. */
+/** Parses YAML with Pulumi's number syntax, in which `010` is octal and `1_000` is 1000. */
 function parseAsEngine(text: string): unknown {
     const document = parseDocument(text, { merge: true });
     // Allow multiple YAML documents. Pulumi reads only the first, and `misplacedKeys` reports keys in later ones.
@@ -81,6 +81,7 @@ function parseAsEngine(text: string): unknown {
         Scalar: (_, node) => {
             const read = numberOf(node);
             if (read !== undefined) {
+                // Use a string if a JavaScript number would lose precision.
                 node.value = String(Number(read)) === String(read) ? Number(read) : String(read);
             }
         },

@@ -18,7 +18,7 @@ export interface FieldNote {
 export interface Conversion {
     /** The resulting stack configuration. Its keys omit the Pulumi project prefix. */
     readonly config: Settings;
-    /** Fields that need no config key, because the cluster would be the same without them. */
+    /** kubeadm fields that were left out because they would make no difference to the cluster. */
     readonly unneeded: readonly FieldNote[];
     /** Fields that were converted to a key with a slightly different meaning. */
     readonly notes: readonly FieldNote[];
@@ -63,8 +63,8 @@ function mapFields(fields: SourceDocument["fields"], mappings: Mappings, prefix:
     return Object.entries(fields).flatMap(([name, value]) => {
         const field = `${prefix}${name}`;
         const isListed = Object.hasOwn(mappings, field);
-        // Skip empty values of kubeadm's own fields, because kubeadm treats them as unset. Keep empty values in
-        // settings such as the kubelet's, where `resolvConf: ""` differs from the default.
+        // Skip an empty value if the field is listed in `mappings`, because kubeadm treats it as unset. Elsewhere an
+        // empty value can matter: the kubelet's `resolvConf: ""` differs from its default.
         if (value === null || (isListed && (value === "" || isDeepStrictEqual(value, {})))) {
             return [];
         }

@@ -50,13 +50,13 @@ function skipped(reason: string): Mapping {
 }
 
 const ownTokens = unneeded("each node gets its own short-lived bootstrap token");
-const ownKeys = unneeded("the stack creates the CAs and sends them to the control planes");
+const ownKeys = unneeded("pulumi-kubeadm creates and distributes the CAs itself, so this field is not needed");
 const ownTimeouts = unneeded("pulumi-kubeadm sets its own timeouts");
 const nodeAddress = skipped(
-    'is always set to the machine\'s address; with "platform: hosts", set that address in the "hosts" key',
+    'cannot be set, because each node uses its machine\'s address. For existing machines, see the config key "hosts"',
 );
 const imageTag = skipped("is determined by kubernetesVersion");
-const imageRepository = skipped("cannot be set per image; use imageRepository or registryMirrors");
+const imageRepository = skipped("cannot be set per image; use the stack-wide key imageRepository or registryMirrors");
 const containerdSocket = always(...containerdEndpoints);
 const withoutKubeProxy: Outcome = {
     to: ["kubeProxyMode"],

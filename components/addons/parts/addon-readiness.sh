@@ -41,8 +41,8 @@ addon_stays_ready() {
 }
 
 # addon_is_ready KIND NAMESPACE NAME: succeeds if the workload has an up-to-date pod that is ready.
-# Pods on NotReady nodes are ignored, so it also succeeds if all up-to-date pods are on such nodes. That happens, for
-# example, before a CNI is installed.
+# Also succeeds if all up-to-date pods are on NotReady nodes, where they cannot be expected to become ready. For
+# example, all nodes are NotReady until a CNI is installed.
 addon_is_ready() {
   local status generation observed desired updated selector manual nodes is_early=0
   status=$(kubectl --namespace "$2" get "$1" "$3" --output \
@@ -50,12 +50,11 @@ addon_is_ready() {
   IFS='|' read -r generation observed desired updated selector manual <<<"$status"
   [[ $generation == "$observed" ]] || ! echo "kube-controller-manager has not processed the change" || return 1
   [[ $desired -gt 0 && $manual != OnDelete && $manual != true ]] || return 0
-  # For the first 20 s, keep waiting even if no Ready node has a new pod: the rollout may have only just started.
+  # Give the rollout 20 s to create its pods before blaming NotReady nodes for missing ones.
   ((SECONDS >= began + 20)) || is_early=1
   nodes=$(kubectl get nodes --output 'jsonpath={range .items[*]} {.metadata.name}={.status.conditions[?(@.type=="Ready")].status}{end}') || return 1
   if ((updated == 0)); then
-    # The pod on a node that is down counts against maxUnavailable, which can stall the rollout. So accept that there is
-    # no new pod if any node is NotReady.
+    # An old pod on a NotReady node can use up maxUnavailable and stall the rollout. Count that case as success.
     [[ $is_early == 0 && ($nodes == *=False* || $nodes == *=Unknown*) ]] || ! echo "no new pod was created"
     return
   fi

@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
-# Reads the status of an addon's pods.
+# Defines functions that read the status of nodes and addon pods.
 
-# Whether any node is Ready. With `cni: none` all nodes stay NotReady until the user installs a CNI, so waiting for pods
-# would be pointless.
+# Succeeds if any node is Ready. With `cni: none`, no node is Ready until the user installs a CNI.
 has_ready_node() {
   [[ $(kubectl get nodes --output 'jsonpath={.items[*].status.conditions[?(@.type=="Ready")].status}') == *True* ]]
 }

@@ -66,7 +66,8 @@ export function adminClient(
             KUBECONFIG_TEXT,
         });
     const downloading = (files: readonly PinnedFile[]): Values => ({
-        // $NODE names the lock that the script takes. Using the machine's name prevents concurrent downloads on it.
+        // The download scripts lock /run/pulumi-kubeadm-$NODE.lock. Set NODE to the machine's name, so that all addons
+        // share one lock and download one at a time.
         NODE: admin.name,
         PINS: files.map(({ sha256 }) => sha256),
         ...downloadValues({ ...access, downloads: [...helmDownloads, ...fileDownloads(files)] }),

@@ -30,7 +30,9 @@ export async function applyManifests(
         ...(release.yieldsToOthers ? upgradedCrds(live, wanted) : []),
     ];
     if (taken.length > 0 && release.yieldsToOthers) {
-        api.client.warn(`not applied, because someone else has installed or upgraded ${titlesOf(taken)}`);
+        api.client.warn(
+            `skipping this addon, because another tool or user has installed or upgraded ${titlesOf(taken)}; the existing objects are left unchanged`,
+        );
         await api.saveRecord({ name, objects: [] });
         return [];
     }
@@ -44,8 +46,8 @@ export async function applyManifests(
     const before = records.find((each) => each.name === name);
     const record = { name, objects: before?.objects ?? [], retainedKinds };
     const dropped = without(record.objects, objects);
-    // The addon's IngressClass or StorageClass is made the cluster's default only while `isInstalled` is false. Reset
-    // that flag if someone has deleted the class, so that the recreated class can become the default again.
+    // If the addon's IngressClass or StorageClass was deleted, treat this as a first installation. Only a first
+    // installation makes the class the default.
     const hasClass = defaultClass === undefined || classes.some(({ metadata }) => metadata.name === defaultClass.name);
     const isInstalled = before?.isInstalled === true && hasClass;
     await api.saveRecord({ ...record, objects: [...objects, ...dropped], isInstalled });
@@ -71,8 +73,9 @@ function titlesOf(objects: readonly KubernetesObject[]): string {
 function takeoverProblem(name: string, taken: readonly KubernetesObject[], records: readonly ReleaseRecord[]): string {
     const owner = records.find((record) => record.name !== name && without(taken, record.objects).length === 0);
     return owner === undefined
-        ? `someone else has installed ${titlesOf(taken)}; remove that installation, or remove ${name} from the configuration`
-        : `the addon ${owner.name} manages ${titlesOf(taken)}; first remove them from that addon in a separate update`;
+        ? `another tool or user has installed ${titlesOf(taken)}; uninstall those objects, or remove ${name} from the configuration`
+        : `the addon ${owner.name} manages ${titlesOf(taken)}; ` +
+              `first run an update that disables ${owner.name} or removes those objects from it`;
 }
 
 async function objectsOf(

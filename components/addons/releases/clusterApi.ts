@@ -35,7 +35,9 @@ export class ClusterApi {
         await this.each(["apply", "--server-side", ...flags], objects);
     }
 
-    /** Sets an annotation with a different field manager than `apply` uses, so that later applies preserve it. */
+    /**
+     * Sets an annotation that later calls of `apply` preserve, because `kubectl annotate` has its own field manager.
+     */
     async annotate(objects: readonly KubernetesObject[], annotation: string): Promise<void> {
         await this.each(["annotate", "--overwrite", annotation], objects.map(referenceTo));
     }

@@ -14,7 +14,7 @@ main() {
   trap 'rm --recursive --force "$programs" "$home"' EXIT
   put_file "$home/kubeconfig" 0600 "$KUBECONFIG_TEXT"
   phase "downloading Helm and the chart"
-  # one_at_a_time takes a lock until the shell exits. Use a subshell, so that other scripts wait only for the downloads.
+  # Hold the machine's lock only while place_chart downloads Helm and the chart. The subshell releases the lock on exit.
   (one_at_a_time && place_chart "$chart")
   phase "applying the chart"
   # Delete any pending Helm revision that an interrupted run left behind. Helm refuses to upgrade while one exists.

@@ -68,7 +68,7 @@ async function refuseMove(release: Release, records: readonly ReleaseRecord[], a
     if ((chartNamespace === undefined ? objects : await revisionsOf(name, chartNamespace, api)).length > 0) {
         const installed = chartNamespace === undefined ? "a manifest" : `a chart in the namespace ${chartNamespace}`;
         throw new Error(
-            `nothing was applied, because ${name} is installed as ${installed}; see docs/charts.md for how to move it`,
+            `nothing was applied, because ${name} is installed as ${installed}, and changing that requires uninstalling it; revert the change, or rename ${name} in the configuration to uninstall and reinstall it (read docs/charts.md first)`,
         );
     }
 }

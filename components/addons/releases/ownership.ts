@@ -35,15 +35,15 @@ export function foreignObjects(
     const owners = new Map(records.flatMap((record) => record.objects.map((object) => [idOf(object), record.name])));
     return live.filter((object) => {
         const [recorded, marked] = [owners.get(idOf(object)), object.metadata.annotations?.[ownerKey]];
-        // If an object has the owner annotation but no ReleaseRecord lists it, a removed addon left it behind. Any
-        // release may take it over, unless another tool now manages it.
+        // We annotate every object that we apply, so an object without the annotation belongs to someone else.
+        // An annotated object can still belong to another release, or have been taken over by another tool.
         return marked === undefined || (recorded === undefined ? hasOtherManager(object) : recorded !== name);
     });
 }
 
 function hasOtherManager({ kind, metadata: { managedFields = [] } }: KubernetesObject): boolean {
-    // Detects that another tool has taken over a CRD: a different field manager has written `spec.versions`.
-    // Other fields and kinds are ignored, because controllers routinely write to them (a CRD's `conversion`, PVCs).
+    // Controllers routinely update objects that they do not own. So count only a write to a CRD's `spec.versions` as
+    // proof that another tool manages the object.
     return (
         kind === crdKind &&
         managedFields.some(
@@ -54,9 +54,8 @@ function hasOtherManager({ kind, metadata: { managedFields = [] } }: KubernetesO
 }
 
 /**
- * Finds the live CRDs that applying a release could downgrade:
- * - CRDs that another tool has upgraded
- * - Gateway API CRDs that are newer than the release's copies
+ * Finds the live CRDs that applying `wanted` could downgrade: those upgraded by another tool, and newer versions of
+ * the Gateway API CRDs.
  */
 export function upgradedCrds(
     live: readonly KubernetesObject[],

@@ -42,7 +42,7 @@ export function pendingReason(live: KubernetesObject): string | undefined {
     if (live.kind === "GatewayClass") {
         return conditionOf(live, "Accepted") === "True"
             ? undefined
-            : `${titleOf(live)} has not been accepted by its controller`;
+            : `${titleOf(live)} does not have the status condition Accepted=True`;
     }
     const { spec = {}, status = {} } = live as Workload;
     if ((status.observedGeneration ?? 0) < (live.metadata.generation ?? 0)) {
@@ -59,15 +59,12 @@ export function pendingReason(live: KubernetesObject): string | undefined {
     return available < desired ? `${titleOf(live)} has ${available} of ${desired} pods available` : undefined;
 }
 
-/**
- * Returns the nodes that are down or cordoned, if they are the likely reason why the `pending` workloads are not ready.
- * That is assumed if each workload has at least one available pod, and lacks at most one pod per such node. Otherwise
- * returns [].
- */
+/** Returns the down or cordoned nodes if they explain why the `pending` workloads are not ready, and otherwise []. */
 export function blockingNodes(pending: readonly KubernetesObject[], nodes: readonly KubernetesObject[]): string[] {
     const away = nodes.filter(
         (node) => conditionOf(node, "Ready") === "Unknown" || (node as Workload).spec?.unschedulable,
     );
+    // Tolerate one unavailable pod for each down or cordoned node, but require at least one available pod.
     const isServing = pending
         .map(podCounts)
         .every(({ desired, available }) => available >= Math.max(1, desired - away.length));

@@ -46,10 +46,7 @@ export interface ManifestRelease extends Common {
 export interface DefaultClass {
     readonly kind: "IngressClass" | "StorageClass";
     readonly name: string;
-    /**
-     * Overrides to apply if the cluster has another class of the same kind. For example, if a second IngressClass
-     * exists, Traefik is restricted to its own class.
-     */
+    /** Overrides that apply only if the cluster has a second class of this kind, such as another IngressClass. */
     readonly besideOthers?: readonly Override[];
 }
 

@@ -31,8 +31,7 @@ function withField(target: unknown, [key, ...rest]: Override["path"], value: unk
 }
 
 /**
- * Replaces each `${NAME}` with its secret. Only string values are changed, so a secret cannot alter the object's
- * structure. The object's name and namespace are left alone, because they are stored in the Pulumi state.
+ * Replaces each `${NAME}` with its secret. Only string values change, so a secret cannot alter the object's structure.
  */
 function withSecrets(object: KubernetesObject, secrets: Release["secrets"]): KubernetesObject {
     const inserted = JSON.parse(JSON.stringify(object), (_, value: unknown) =>
@@ -42,6 +41,7 @@ function withSecrets(object: KubernetesObject, secrets: Release["secrets"]): Kub
               )
             : value,
     ) as KubernetesObject;
+    // Keep the original name and namespace, because a secret in either would leak into the Pulumi state.
     const { name, namespace } = object.metadata;
     return { ...inserted, metadata: { ...inserted.metadata, name, namespace } };
 }

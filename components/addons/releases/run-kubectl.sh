@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Runs one kubectl command for a chart or manifest, with INPUT on stdin.
-# SAVES_EDIT=true backs up objects that a user edited by hand: kubectl's output goes to a file instead of stdout.
+# Runs kubectl with ARGUMENTS, and with INPUT on stdin, to install or remove an addon.
 : "${ARGUMENTS[@]:?}" "${INPUT?}" "${SAVES_EDIT:?}"
 
 main() {
-  # Leave error reporting to the Pulumi program.
+  # Turn off the shared error handler, because the Pulumi program reports kubectl's errors itself.
   trap - ERR
   if [[ $SAVES_EDIT == true ]]; then
+    # Save the output of `kubectl get` as a backup, before manually edited objects are overwritten.
     kubectl "${ARGUMENTS[@]}" <<<"$INPUT" | save_edit "$NODE"
   elif [[ ${ARGUMENTS[0]} == api-resources ]]; then
     wait_for_api

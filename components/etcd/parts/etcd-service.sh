@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Helpers for the etcd systemd service on this machine.
 
-# This file records which etcd member (by ID) owns the data directory.
+# Holds the ID of the etcd member that owns the data directory.
 readonly member_record=/var/lib/pulumi-kubeadm/etcd-member
-# Holds the cluster's configured Kubernetes version, as of this etcd member's last update.
+# Holds the Kubernetes version of the last update. Used to detect an upgrade and take an etcd snapshot first.
 readonly version_record=/var/lib/pulumi-kubeadm/kubernetes-version
 # Holds the initial cluster settings, which etcd reads only on its first start.
 readonly first_start=/etc/etcd/first-start.env
@@ -32,8 +32,8 @@ write_first_start() {
 # record_member ID: records which member the data directory belongs to.
 record_member() {
   put_file "$member_record" 0644 "$1"
-  # Flush the file so that it survives a crash. Without the member ID, etcd-join.sh would not recognize the data
-  # directory as this member's, and would delete it or fail.
+  # Flush the member ID to disk. If a crash lost the ID, etcd-join.sh would not recognize this member's data, and would
+  # delete the data or fail.
   sync "$member_record"
 }
 

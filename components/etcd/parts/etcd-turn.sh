@@ -2,7 +2,9 @@
 # A lock, stored as a key in external etcd, that lets only one member at a time restart or leave.
 : "${ADDRESS:?}"
 
+# The etcd key that holds the desired number of members.
 readonly size_key=pulumi-kubeadm/size
+# The etcd key that names the only member currently allowed to restart or leave.
 readonly turn_key=pulumi-kubeadm/turn
 # The lock expires after this time, in case its holder is killed. This is long enough to restart etcd and roll back.
 readonly turn_seconds=420

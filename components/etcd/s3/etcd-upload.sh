@@ -4,7 +4,7 @@
 : "${TO:?}" "${FOLDER_PATH:?}" "${KEY:?}" "${reported:?}"
 
 readonly snapshots=/var/lib/pulumi-kubeadm/etcd-snapshots
-# This folder has one marker file per uploaded snapshot. Each marker file contains the S3 destination.
+# For each uploaded snapshot, a file in $notes records the S3 destination.
 readonly notes=/var/lib/pulumi-kubeadm/etcd-upload
 readonly destination=$ENDPOINT$FOLDER_PATH
 
@@ -15,8 +15,7 @@ main() {
   cd "$notes" || exit
   exec 8>lock
   for name in $(newest_first "${1:-etcd-*.db}"); do
-    # Lock per snapshot, not for the whole loop, so that a concurrent run can upload a new snapshot without waiting for
-    # all the old ones.
+    # Release the lock after each snapshot, so that a concurrent run does not have to wait for all of these uploads.
     flock 8
     is_done "$name" || send "$name" || status=$reported
     rm --force partial

@@ -23,7 +23,7 @@ export interface SnapshotUploadsArgs {
     readonly destination: Destination;
     /** The key that encrypts the snapshots. Secret. */
     readonly key: pulumi.Output<string>;
-    /** The Pulumi resources to wait for: those that install the snapshot command and grant access to the bucket. */
+    /** The resources to wait for, such as the control planes and the bucket's IAM permissions. */
     readonly dependsOn: readonly pulumi.Resource[];
 }
 
@@ -37,8 +37,8 @@ export class SnapshotUploads extends pulumi.ComponentResource {
             const values = {
                 NODE: machine.name,
                 UPLOAD_SCRIPT: key.apply((text) => uploadCommand(machine.name, destination, text)),
-                // How long the install script retries its test upload. Without S3 credentials, the machine uses its IAM
-                // role, whose new policy needs time to take effect.
+                // How long to retry the test upload. Wait longer if the machine uses its IAM role, because newly
+                // granted IAM permissions take time to apply.
                 PATIENCE_SECONDS: login === undefined ? 120 : 5,
             };
             reversibleStep(

@@ -14,7 +14,8 @@ await_login() {
     status=0
     output=$(try_login) || status=$?
     output=${output//[$'\r\n']/ }
-    # Retry only if ssh (exit code 255) or sudo failed. Leave any other error for over-ssh.sh to report.
+    # Retry if ssh (exit code 255) or sudo failed, because cloud-init may still be setting them up.
+    # over-ssh.sh reports any other error.
     [[ $status == 255 || ($status != 0 && $output == *sudo*) ]] || return 0
     if [[ $status == 255 && $output != *denied* && $output != *"verification failed"* ]]; then
       is_booting=true

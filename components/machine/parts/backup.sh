@@ -37,8 +37,8 @@ disable_schedule() {
   remove_timer "$snapshot_unit"
 }
 
-# snapshot_before CHANGE CHECK...: takes an etcd snapshot labelled "before-CHANGE". CHECK... is a health check command.
-# If CHECK fails, no snapshot is taken: a failed snapshot would abort the update that might repair the etcd member.
+# snapshot_before CHANGE HEALTH_COMMAND: takes an etcd snapshot labelled "before-CHANGE".
+# Skips the snapshot if HEALTH_COMMAND fails, so that the update can go on and perhaps repair the etcd member.
 snapshot_before() {
   if ! "${@:2}" >/dev/null 2>&1; then
     echo "$NODE: the etcd member is not healthy; skipping the snapshot"

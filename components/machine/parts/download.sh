@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Downloads pinned software from upstream or from the mirror, and always verifies its checksum.
-# MIRROR_STAYS is true if the mirror is a local folder that stays available for as long as the machine exists.
+# MIRROR_STAYS is true if the mirror is a permanent local folder. Binaries are then symlinked instead of copied.
 : "${MIRROR?}" "${MIRROR_STAYS:?}" "${DOWNLOADS[@]:?}"
 
 fetched=/var/cache/pulumi-kubeadm
 
-# download NAME: prints the URL path listed in DOWNLOADS for NAME and this machine's architecture. Downloads nothing.
+# download NAME: looks up NAME in the DOWNLOADS list, and prints its URL path for this machine's architecture.
+# To fetch the file itself, use `get`.
 download() {
   printf '%s\n' "${DOWNLOADS[@]}" | awk -v name="$1" -v machine="$(architecture)" '$1 == name && $2 == machine {print $3}'
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Provides etcdctl's TLS client files on the machine that runs kubectl, without writing them to disk.
+# Provides the TLS client files that etcdctl needs, without leaving them on the machine afterwards.
 : "${ETCD_CA:?}" "${ETCD_CERTIFICATE:?}" "${ETCD_KEY:?}"
 
 # Puts the CA, certificate and key in temporary files that are deleted but kept open (/dev/fd/N). Pipes would not work,

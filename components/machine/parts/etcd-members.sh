@@ -11,7 +11,7 @@ member_id() {
 # Pass `alive` if the member is still running. It may be the leader, so each attempt first moves leadership away.
 remove_member() {
   wait_for 60 "etcd's member list" member_id "$1" || return 1
-  # Return if there is no such member. $LAST_SEEN holds member_id's output and any warnings, so look for a hex ID.
+  # wait_for saved the output of member_id in $LAST_SEEN. If it contains no member ID, there is nothing to remove.
   grep --quiet --line-regexp --extended-regexp '[0-9a-f]+' <<<"$LAST_SEEN" || return 0
   phase "removing the etcd member"
   wait_for 60 "etcd to remove the member" try_remove_member "$1" "${2:-}"
@@ -41,10 +41,10 @@ is_down_while_majority_is_healthy() {
   ((2 * healthy > $(wc -l <<<"$others")))
 }
 
-# all_others_vote COUNT: whether the etcd member at $ADDRESS can be removed safely. This requires that:
-# - etcd has at least COUNT members, and more than one;
-# - all other members are healthy voting members.
-# If $ADDRESS is a learner or not a member, it has no vote, so the check always passes.
+# all_others_vote CONFIGURED_COUNT: whether the etcd member at $ADDRESS can be removed safely. This requires that:
+# - no member is missing, so etcd has at least the configured number of members;
+# - there are other members, and all of them are healthy voters.
+# Always true if $ADDRESS is a learner or not a member, because it then has no vote.
 all_others_vote() {
   local members is_learner endpoints
   members=$(etcdctl member list) || return 1

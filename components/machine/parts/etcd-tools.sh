@@ -14,7 +14,8 @@ install_etcd_programs() {
   rm --recursive --force "$folder"
   unpack etcd "$folder"
   for name in "${missing[@]}"; do
-    # Clear the recorded version before installing, so that the next run repeats an interrupted installation.
+    # Empty the file that records the binary's version. If the installation is interrupted, the next run then repeats
+    # it.
     install -D --mode 0644 /dev/null "/usr/local/lib/pulumi-kubeadm/$name"
     install -D --mode 0755 "$folder"/*/"$name" "/usr/local/bin/$name"
     put_file "/usr/local/lib/pulumi-kubeadm/$name" 0644 "$wanted"

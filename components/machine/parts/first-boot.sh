@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
-# Waits for cloud-init to install packages and mount disks on a new machine.
+# Provides a helper that waits until a new machine has finished its first boot.
 
-# Waits for cloud-init, if the machine has it. Exit code 2 means that cloud-init finished with warnings, and is
-# accepted.
+# Waits for cloud-init, which installs packages and mounts disks. Its exit code 2 means that it finished with warnings.
 wait_for_first_boot() {
   local status=0 output
   command -v cloud-init >/dev/null || return 0
@@ -10,8 +9,8 @@ wait_for_first_boot() {
   output=$(timeout 600 cloud-init status --wait --long 2>&1) || status=$?
   ((status == 0 || status == 2)) && return
   output="cloud-init exited with $status: ${output//$'\n'/ }"
-  # Ignore cloud-init errors if the user supplied the machine, because its cloud-init setup is unrelated to this
-  # cluster. The file machine-of exists only on user-supplied machines.
+  # The file below exists only on machines that the user supplied. Ignore cloud-init errors on those machines, because
+  # this program did not configure their cloud-init.
   if [[ -e /var/lib/pulumi-kubeadm/machine-of ]]; then
     echo "$NODE: continuing, although $output"
     return

@@ -30,14 +30,14 @@ kubectl() {
   return "$status"
 }
 
-# apply_objects [FLAG...]: applies the manifest on stdin. Client-side validation is off because it downloads the API
-# schema, and the API server rejects unknown fields anyway.
+# apply_objects [FLAG...]: applies the manifest on stdin.
+# --validate=false saves a download of the API schema. Server-side apply rejects unknown fields even without validation.
 apply_objects() {
   kubectl apply --server-side --field-manager pulumi-kubeadm --validate=false "$@" --filename - >/dev/null
 }
 
-# Waits until the API answers through the load balancer. The timeout is long because, when all API servers are down, a
-# kubelet takes two minutes to start its static pods.
+# Waits until the API answers through the load balancer.
+# The timeout is long because recovery takes at least two minutes when all API servers are down.
 wait_for_api() {
   wait_for 300 "the API server behind the load balancer" kubectl get --raw /readyz ||
     fail "the API server does not answer through the load balancer: $LAST_SEEN" \

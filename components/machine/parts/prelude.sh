@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Prepended to every script: strict mode, progress lines, waits with timeouts, and failure reports.
-# This file is part of the user data of AWS instances, so changing anything but comment lines replaces nodes.
+# Changing the code here replaces AWS nodes, because it is part of their user data.
+# Comment lines are safe to edit, because they are stripped from the user data.
 set -o errexit -o errtrace -o nounset -o pipefail
 : "${NODE:?}"
 # Make commands print in English, because the scripts parse their output.

@@ -37,9 +37,9 @@ require_agent() {
   return 1
 }
 
-# Prints TMPDIR, or /tmp if TMPDIR is too long or has special characters. macOS limits the path of a socket to 103
-# bytes, and ssh splits its options at spaces.
+# Prints the folder for temporary files, such as the ssh-agent socket: TMPDIR if it is usable, otherwise /tmp.
 temporary_root() {
+  # The path must be short, because macOS limits a socket's path to 103 bytes. Spaces would break ssh's options.
   local root=${TMPDIR:-} usable='^/[A-Za-z0-9/._-]{1,70}$'
   [[ $root =~ $usable ]] || root=/tmp
   echo "${root%/}"

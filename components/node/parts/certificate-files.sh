@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Lists the control plane certificates that kubeadm renews, and tracks which components must restart after a renewal.
+# Provides helpers that find expiring control plane certificates and track which components need a restart.
 
-# A file that lists the components that must restart to load new certificates, one per line. Deleted after the restart.
+# Path of a file that lists the components that still need a restart to load new certificates, one per line.
 readonly restart_mark=/etc/kubernetes/pulumi-kubeadm/restart
 
 mark_all_for_restart() {

@@ -17,6 +17,7 @@ reconcile_certificates() {
   fi
   put_file "$names_record" 0600 "${CERT_SANS[*]}"
   reconcile_etcd_sans
+  # A version change also renews the certificates, as `kubeadm upgrade` does.
   if changes_version || [[ -n $(certificates_expiring_within $((RENEW_BEFORE_DAYS * 24 * 3600))) ]]; then
     phase "renewing certificates"
     mark_all_for_restart
@@ -45,14 +46,15 @@ reissue_missing_certificates() {
   done
 }
 
-# Reissues etcd's certificates if their extra SANs changed. A running etcd rereads the certificate files for each new
-# connection, so the new files are generated in another folder and then moved into place.
+# Reissues etcd's certificates if their extra SANs changed.
 reconcile_etcd_sans() {
   local name record=$state_folder/etcd-cert-sans folder=$state_folder/new-certificates kind=$'\nkind: ClusterConfiguration\n'
   [[ $(cat "$record" 2>/dev/null || true) != "${ETCD_CERT_SANS[*]}" ]] || return 0
   phase "reissuing etcd's certificates with the new SANs"
   put_file "$record" 0600 "(changing)"
   rm --recursive --force "$folder"
+  # Generate the files in a temporary folder, so that etcd never finds one missing or half written.
+  # A running etcd rereads them for each new connection.
   install -d -m 0700 "$folder" "$folder/etcd"
   ln --symbolic /etc/kubernetes/pki/etcd/ca.{crt,key} "$folder/etcd"
   for name in server peer; do
@@ -83,10 +85,10 @@ name_check() {
   fi
 }
 
-# Whether this run changes the API server's image. The caller then renews the certificates, as `kubeadm upgrade` does.
-# A missing manifest means that an earlier run was interrupted while restarting the API server. That run has already
-# renewed the certificates, so return false.
+# Whether the desired API server image differs from the installed one.
 changes_version() {
+  # A missing manifest means that an earlier run was interrupted while restarting the API server.
+  # Report no version change, because that run already renewed the certificates.
   [[ -e $manifests/kube-apiserver.yaml ]] || return 1
   [[ $(grep ' image: ' "$manifests/kube-apiserver.yaml") != "$(grep ' image: ' "$described/kube-apiserver.yaml")" ]]
 }

@@ -32,12 +32,12 @@ install_containerd() {
   write_file "$containerd_record" 0644 "$(for_each_part download)" || true
 }
 
-# Whether the configured versions of containerd, runc and the CNI plugins are installed. $containerd_record identifies
-# the installed versions by download path, or by checksum if an older pulumi-kubeadm wrote the file.
+# Whether the configured versions of containerd, runc and the CNI plugins are installed.
 has_containerd() {
   local noted sums
   [[ -x /usr/local/bin/containerd ]] && noted=$(cat "$containerd_record" 2>/dev/null) || return 1
   [[ $noted == "$(for_each_part download)" ]] && return
+  # Older pulumi-kubeadm releases recorded checksums instead of download paths.
   [[ $noted =~ ^[0-9a-f]{64} ]] || return 1
   sums=$(for_each_part checksum) || exit
   [[ $noted == "$sums" ]]

@@ -44,17 +44,17 @@ remove_earlier_files() {
   done
 }
 
-# Pulls the new control plane images before the old pods are stopped, to keep the outage short. Does nothing if the
-# images come from a local mirror folder.
-# Errors from the final `ctr` pulls are ignored: an image set by a kubeadm patch may need registry credentials, which
-# `ctr` does not have. The kubelet pulls such an image later.
+# Pulls the new control plane images before the old pods are stopped, to keep the outage short.
 pull_images() {
   local image missing
+  # With a file:// mirror, the images are imported instead of pulled, unless `imageRepository` is set.
   [[ $MIRROR != file://* || $CONFIG == *$'\nimageRepository: '* ]] || return 0
   missing=$(missing_images)
   [[ -n $missing ]] || return 0
   phase "pulling images"
   ! changes_version || run_kubeadm config images pull || explain_kubeadm
+  # Ignore errors: an image set by a kubeadm patch may need registry credentials, which `ctr` does not have.
+  # The kubelet pulls such an image later.
   for image in $(missing_images); do
     containerd_client --timeout 10m images pull --hosts-dir /etc/containerd/certs.d "$image" >/dev/null 2>>"$log_file" || true
   done
@@ -66,7 +66,7 @@ missing_images() {
   sed --quiet 's/^[ -]*image: //p' "$described"/*.yaml | sort --unique | grep --invert-match --line-regexp --fixed-strings --file <(echo "$present") || true
 }
 
-# Prints the paths of this node's static pod manifests.
+# Prints the path in /etc/kubernetes/manifests of each desired static pod. $described holds the desired manifests.
 static_pod_manifests() {
   local path
   for path in "$described"/*.yaml; do
@@ -74,8 +74,8 @@ static_pod_manifests() {
   done
 }
 
-# Prints the components whose manifest or certificates changed. If etcd restarts, the API server is included too,
-# because it copes badly with losing its etcd.
+# Prints the components whose manifest or certificates changed.
+# If etcd restarts, the API server restarts too, because it can hang when etcd stops first.
 components_to_restart() {
   local component etcd=no
   for component in etcd kube-apiserver kube-controller-manager kube-scheduler; do
@@ -89,8 +89,8 @@ components_to_restart() {
 }
 
 # Takes an etcd snapshot before a version change, or before a change of etcd settings that could damage the data.
-# Skipped if etcd's manifest is missing, which means that etcd is in the middle of a restart.
 snapshot_first() {
+  # Skip if etcd is external (no desired manifest), or is stopped for a restart (no installed manifest).
   [[ -e $described/etcd.yaml && -e $manifests/etcd.yaml ]] || return 0
   if changes_version; then
     snapshot_before "v$KUBERNETES_VERSION" is_healthy etcd

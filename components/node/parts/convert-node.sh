@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Replaces a kubelet installed from a deb or rpm package with pulumi-kubeadm's own binary and systemd unit.
+# Switches a node from the deb or rpm kubelet to the kubelet binary and systemd unit that pulumi-kubeadm installs.
 # Used when pulumi-kubeadm takes over an existing kubeadm cluster.
 : "${state_folder:?}"
 

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Annotates the nodes that pulumi-kubeadm cordons, so that it never uncordons a node that someone else cordoned.
+# Provides helpers that track which nodes pulumi-kubeadm cordoned, so that only those nodes get uncordoned.
 
 readonly drained_mark=pulumi-kubeadm/drained
 
-# mark_drained REASON: annotates the node, so that it is uncordoned later. A node that someone else has cordoned gets no
-# annotation, and so stays cordoned.
+# mark_drained REASON: adds the annotation that allows these scripts to uncordon the node later.
+# Skips a node that is already cordoned, so that someone else's cordon is never undone.
 mark_drained() {
   local name_and_cordon
   name_and_cordon=$(node_field '{.metadata.name}{.spec.unschedulable}') || return 1

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Downloads new binaries in advance on a running node, and checks a new machine for leftover CNI configuration.
+# Provides two helpers for prepare.sh: downloading binaries before an upgrade, and finding leftover CNI configuration.
 : "${ROLE:?}"
 
-# Downloads in advance the binaries that the rolling update (settle.sh) will install. This saves time, because nodes are
-# prepared in parallel but updated one after another.
+# Downloads new binaries without installing them. This shortens an upgrade: prepare.sh calls this function on all nodes
+# in parallel, before the rolling update (settle.sh) installs the binaries on one node after another.
 fetch_ahead() {
   local name names=()
   for name in kubeadm kubelet kubectl; do

@@ -10,10 +10,10 @@ save_edited_objects() {
   done
 }
 
-# edited_objects KIND/NAME KIND/NAME...: prints the objects that were edited manually, according to their managedFields.
-# `kubectl rollout` does not count as an edit. Nor does a change to replicas or trafficDistribution, because those
-# fields survive an update.
+# edited_objects KIND/NAME...: prints the objects with manual edits that kubeadm would overwrite.
+# Ignores `kubectl rollout restart`, and edits to replicas or trafficDistribution, which survive an addon update.
 edited_objects() {
+  # This needs at least two objects, because kubectl returns no `.items` list for a single object.
   in_kube_system get "$@" --ignore-not-found --show-managed-fields --output \
     'jsonpath={range .items[*]}{.kind}/{.metadata.name}{"\n"}{range .metadata.managedFields[*]} {.manager} {.fieldsV1.f:data}{.fieldsV1.f:spec}{.fieldsV1.f:rules}{.fieldsV1.f:subjects}{"\n"}{end}{end}' |
     awk '/^[^ ]/ { object = $1; next }

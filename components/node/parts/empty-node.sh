@@ -8,7 +8,8 @@ drain_node() {
   phase "draining the node"
   mark_drained "$1" || fail "$NODE could not be marked as drained" "the API server does not answer" "see the API server's log"
   wait_for "$drain_limit_seconds" "the pods of $NODE to be evicted" drain && return
-  # The subshell keeps uncordon_node from changing the phase name, which explain_drain's error message includes.
+  # Use a subshell, because uncordon_node overwrites the global $phase_name. The error from explain_drain must still
+  # name "draining the node" as the step that failed.
   (uncordon_node) || echo "$NODE: could not be uncordoned" >&2
   explain_drain
 }

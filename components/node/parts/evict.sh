@@ -25,11 +25,11 @@ remove_node() {
     drain_node leaving
     release_volumes
   fi
-  # Create a one-week join token, so that the machine can rejoin if the user abandons this removal halfway.
-  # Its description starts with "leaving", because join-turn.sh treats a bare node name as a join in progress.
+  # Create a one-week token, so that the machine can rejoin if this removal fails and the user then keeps the node.
+  # The description starts with "leaving", so that other nodes do not mistake the token for a join in progress.
   TOKEN_MINUTES=10080 mint_token "$TOKEN_ID" "$TOKEN_SECRET" "leaving $NODE"
-  # Delete the Node before the etcd member, so that an interruption between the two can be repaired: join.sh rejoins a
-  # machine only if its Node is missing.
+  # Delete the Node first, then the etcd member. If the script is interrupted in between, the machine can still rejoin.
+  # In the opposite order, join.sh would find the Node and skip the join, leaving the machine out of etcd.
   phase "deleting the node"
   kubectl delete node "$NODE" --ignore-not-found >/dev/null
   [[ $POOL != control-plane ]] || delete_mirror_pods "$NODE"
@@ -73,7 +73,8 @@ has_no_volumes() {
   [[ -z $volumes ]]
 }
 
-# Cordons the node if the pool has enough other available nodes. Once cordoned, it counts against maxUnavailable.
+# Starts the node's removal by cordoning it. Returns 1 instead if that would exceed the pool's maxUnavailable.
+# The cordon makes concurrent removals count this node as unavailable.
 leave_pool() {
   pool_survives && mark_drained leaving && kubectl cordon "$NODE"
 }
@@ -98,8 +99,7 @@ available_nodes() {
     awk '$2 == "True" && $3 != "true" {print $1}'
 }
 
-# Whether this node can be removed without losing etcd's quorum or leaving too few API servers. Both checks use the
-# configured number of control planes, which declare.sh stores in a ConfigMap.
+# Whether etcd keeps its quorum and enough API servers stay Ready without this control plane.
 quorum_survives() {
   local declared
   declared=$(kubectl --namespace kube-system get configmap pulumi-kubeadm --output jsonpath='{.data.controlPlaneNodes}') || return 1
@@ -110,12 +110,13 @@ quorum_survives() {
   quorum_survives_removal "$declared" && api_servers_suffice $((declared - 1))
 }
 
-# api_servers_suffice NUMBER: succeeds if at least NUMBER other API servers are Ready, or if this node's API server is
-# already down. This is separate from the etcd check, since an API server can be down while etcd is healthy.
+# api_servers_suffice NUMBER: succeeds if at least NUMBER API servers on other nodes are Ready.
+# Checking etcd is not enough, because an API server can be down while etcd is healthy.
 api_servers_suffice() {
   local pods others
   pods=$(kubectl --namespace kube-system get pods --selector component=kube-apiserver,tier=control-plane \
     --output 'jsonpath={range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}') || return 1
+  # If this node's API server is already down, removing the node loses no API server.
   [[ $'\n'$pods$'\n' == *$'\n'"kube-apiserver-$NODE True"$'\n'* ]] || return 0
   others=$(($(grep --count ' True$' <<<"$pods") - 1))
   echo "$others other API servers are Ready, $1 required"

@@ -4,8 +4,7 @@
 turn_limit_seconds=900
 
 # Waits until no other control plane is joining, because etcd accepts only one new member at a time.
-# Letting kubeadm retry a rejected "member add" would be unsafe. When etcd later restarts and replays its log, it can
-# apply the rejected request after all, and then lists a member that does not exist.
+# Relying on kubeadm's retries is unsafe: etcd can apply a rejected "member add" later, when it replays its log.
 wait_for_turn() {
   phase "waiting until no other control plane is joining"
   open_pool_lock
@@ -14,8 +13,7 @@ wait_for_turn() {
       "run \`pulumi up\` again; if the machine no longer exists, remove it from the configuration or replace it"
 }
 
-# Takes the shared lock if no other control plane is joining. Otherwise sleeps and returns 1. Without the sleep, rapid
-# retries would slow down the join in progress.
+# Takes the lock if no other control plane is joining. Otherwise pauses, to limit the load from retries, and returns 1.
 try_lock_for_join() {
   lock_if no_other_join_is_running && return
   sleep 1
@@ -39,7 +37,7 @@ no_other_join_is_running() {
   are_healthy "$(awk -F', ' -v own="https://$ADDRESS:2380" '$4 != own && $6 == "false" {print $5}' <<<"$members" | paste -sd,)"
 }
 
-# Prints the node name and the Secret name of each bootstrap token.
+# Prints the description and Secret name of each bootstrap token. admit.sh sets the description to the node's name.
 bootstrap_tokens() {
   kubectl --namespace kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token \
     --output 'go-template={{range .items}}{{with .data.description}}{{base64decode .}}{{end}}{{"\t"}}{{.metadata.name}}{{"\n"}}{{end}}'

@@ -28,10 +28,10 @@ recorded_kube_proxy_mode() {
   ! is_member || kube_proxy_config | sed --quiet 's/^mode: //p'
 }
 
-# Prints why kube-proxy cannot use nftables mode; prints nothing if it can. Kubernetes 1.37 is the minimum because:
-# - older kube-proxy images crash in this mode if the host has nft 1.1.3 or newer;
-# - older kubeadm versions cannot apply the patch from write_rules_probe.
+# Prints why kube-proxy cannot use nftables mode, or nothing if it can.
 reason_for_iptables() {
+  # Before 1.37, kube-proxy crashes in nftables mode if the host has nft 1.1.3 or newer.
+  # Also, kubeadm before 1.37 cannot apply the kube-proxy patch that this mode needs (see write_rules_probe).
   if is_older "$KUBERNETES_VERSION" 1.37; then
     echo "nftables mode needs Kubernetes 1.37 or newer"
   elif is_older "$(uname -r)" 5.13; then

@@ -76,8 +76,8 @@ place_files() {
   fi
 }
 
-# On a cgroup v1 machine, prints the flag that ignores kubeadm's SystemVerification check, which would always fail
-# there. preflight.sh has already verified that the user set allowCgroupV1.
+# Prints the kubeadm flag that ignores the SystemVerification check on cgroup v1, where that check always fails.
+# A cgroup v1 machine gets this far only if the user has set the config key `allowCgroupV1`.
 preflight_flag() {
   if uses_cgroup_v1; then
     echo --ignore-preflight-errors=SystemVerification

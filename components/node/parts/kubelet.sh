@@ -3,7 +3,8 @@
 : "${KUBELET_FLAGS[@]-}"
 : "${state_folder:?}" "${patches_folder:?}" "${log_file?}"
 
-# $kubelet_mark is a backup of the kubelet config. The backup exists only while an update is unfinished.
+# The file $kubelet_mark has two purposes. Its content is the previous kubelet config, for a rollback. Its existence
+# marks an unfinished update, so that the next run restarts the kubelet.
 readonly kubelet_mark=$state_folder/kubelet-changes kubelet_config=/var/lib/kubelet/config.yaml
 readonly kubelet_flags=/var/lib/kubelet/kubeadm-flags.env kubelet_flags_before=$state_folder/kubelet-flags-before
 # Backup of the kubelet binary and of the file that holds its version.
@@ -32,8 +33,8 @@ reconcile_kubelet() {
   rm --recursive --force "$kubelet_flags_before" "$kubelet_mark" "$kubelet_before"
 }
 
-# Whether pulumi-kubeadm manages this node's kubelet flags. It does once kubeletExtraArgs has been set for the node, or
-# convert-node.sh has taken the node over. Until then, kubelet flags added by hand are kept.
+# Whether pulumi-kubeadm may overwrite this node's kubelet flags, including flags added by hand.
+# The marker file is created when the user sets `kubeletExtraArgs`, or when a deb or rpm kubelet is replaced.
 manages_kubelet_flags() {
   [[ -e $state_folder/manages-kubelet-flags ]]
 }
@@ -61,12 +62,12 @@ own_node() {
   command kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout 10s get node "$NODE" --output name
 }
 
-# Backs up the kubelet's config and binary for a rollback. An empty version file means that the last installation was
-# interrupted. In that case the binary is not backed up.
+# Backs up the kubelet's config and binary for a rollback.
 back_up_kubelet() {
   local record=/usr/local/lib/pulumi-kubeadm/kubelet
   [[ -e $kubelet_config ]] || install -D --mode 0600 /dev/null "$kubelet_config"
   [[ -e $kubelet_mark ]] || cp "$kubelet_config" "$kubelet_mark"
+  # Skip the binary if its version is unknown: an interrupted installation leaves the version file $record empty.
   [[ ! -e $kubelet_before/program && -s $record ]] && ! has_program kubelet || return 0
   rm --recursive --force "$kubelet_before" "$kubelet_before.new"
   install -d "$kubelet_before.new"

@@ -9,7 +9,7 @@ install_programs() {
   for name in "$@"; do
     record=/usr/local/lib/pulumi-kubeadm/$name
     ! has_program "$name" || continue
-    # Clear the version file before installing, so that the next run retries an interrupted installation.
+    # $record holds the installed version. Empty it first, so that an interrupted installation never looks complete.
     install -D --mode 0644 /dev/null "$record"
     place "$name" "/usr/local/bin/$name"
     put_file "$record" 0644 "$KUBERNETES_VERSION"

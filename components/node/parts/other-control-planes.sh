@@ -21,10 +21,10 @@ may_stop_api_server() {
   pid=$(container_pid kube-apiserver) && [[ -z $pid ]]
 }
 
-# Waits until etcd would keep its quorum during a restart of the local member. Does not wait if that member is already
-# down.
+# Waits until etcd would keep its quorum during a restart of the local member.
 wait_for_quorum() {
   local seen
+  # If the local member stays unhealthy for 30 s, allow the restart: stopping it cannot cost etcd its quorum.
   wait_for 30 "the local etcd member to be healthy" is_healthy etcd || return 0
   seen=$(quorum_survives_restart 2>&1) && return
   [[ $seen != *NOSPACE* ]] || explain_full_etcd
@@ -34,13 +34,14 @@ wait_for_quorum() {
       "repair or replace that machine, then run \`pulumi up\` again"
 }
 
-# True if etcd has at least the configured number of voting members, and the other control planes are healthy. Health
-# checks alone would overlook a member that has been removed because its control plane is being replaced.
+# Whether etcd keeps its quorum while the local member restarts. All configured members must be voting, and the others
+# must be healthy.
 quorum_survives_restart() {
   local declared voters others
   others_are_healthy || return 1
   declared=$(declared_members) || return 1
   voters=$(etcdctl_at https://127.0.0.1:2379 member list | awk -F', ' '$6 == "false" {print $3, $4, $5}') || return 1
+  # Count the voting members too, because health checks miss a member that was removed for replacement.
   if (($(wc -l <<<"$voters") < declared)); then
     echo "$(wc -l <<<"$voters") of $declared configured members can vote: $(cut -d' ' -f1 <<<"$voters" | paste -sd' ')"
     return 1
@@ -53,7 +54,8 @@ quorum_survives_restart() {
   [[ -z $others ]] || etcdctl_at "$others" endpoint health
 }
 
-# Prints the configured number of etcd members. If no API server answers, assumes a single control plane and prints 1.
+# Prints the configured number of etcd members.
+# If the API is down, prints 1, so that the member count does not block a restart that may repair the API.
 declared_members() {
   local declared
   if ! declared=$(kubectl --namespace kube-system get configmap pulumi-kubeadm --output jsonpath='{.data.controlPlaneNodes}'); then

@@ -2,6 +2,7 @@
 # Stops init.sh and join.sh if the machine has Kubernetes node files that pulumi-kubeadm did not create.
 # Those scripts would otherwise mistake the files for leftovers of a failed join, and run `kubeadm reset`.
 
+# A marker file, created before kubeadm runs. It shows that any leftover node files came from pulumi-kubeadm.
 readonly begun_record=/var/lib/pulumi-kubeadm/node-begun
 
 record_node_setup() {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Matches Node names to the machine names in the stack configuration.
-# PLACE is the configured name, such as worker-1. On AWS, the Node name (NODE) adds a unique suffix, as in
-# worker-1-i3f9a2, because a replacement joins before the old machine is removed. Elsewhere, PLACE equals NODE.
+# Provides helpers that match Node names to PLACE, the node's name in the stack configuration.
+# On AWS, a replacement joins before the old machine is removed, so Node names get a unique suffix. For example, PLACE
+# is worker-1 and NODE is worker-1-i3f9a2. Elsewhere, NODE equals PLACE.
 : "${PLACE:?}"
 
 has_name_suffix() {
@@ -12,8 +12,8 @@ is_in_same_place() {
   [[ $1 =~ ^$PLACE(-[a-z][0-9a-z]*)?$ ]]
 }
 
-# Whether this Node, such as worker-1-i3f9a2, is the newest worker-1-* Node and worker-1 is still in the stack
-# configuration. Such a Node has no replacement yet, so admit.sh does not remove it. False if NODE has no suffix.
+# Whether this Node is still in the stack configuration and no replacement has joined. Such a Node must not be removed.
+# Always false outside AWS, where a replacement reuses the Node's name.
 is_newest_in_configured_place() {
   local places names name last=""
   has_name_suffix && is_this_machine || return 1

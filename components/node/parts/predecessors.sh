@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# Cleans up after the old machines that this control plane replaces, so that it can join etcd.
+# Provides helpers that let a replacement control plane join etcd.
 
-# Revokes the join tokens of the old machines that this control plane replaces. Also removes an old machine's etcd
-# member if it is unhealthy, because etcd rejects new members while a member is down. Healthy old members are removed
-# after the join.
+# Cleans up after earlier machines that had this control plane's configured name, such as control-plane-1.
+# Revokes their join tokens, and removes their etcd members if those are down.
 clear_predecessors() {
   local tokens members name secret peer client
   has_name_suffix || return 0
@@ -14,6 +13,7 @@ clear_predecessors() {
   members=$(etcdctl member list)
   while read -r name peer client; do
     is_predecessor "$name" || continue
+    # Remove the old machine's etcd member now if it is down, because etcd would otherwise reject the new member.
     wait_for 30 "the etcd member of $name to be healthy" etcdctl endpoint health --endpoints "$client" ||
       clear_predecessor "$name" "$peer"
   done < <(awk -F', ' '$2 == "started" && $6 == "false" {print $3, $4, $5}' <<<"$members")
@@ -37,8 +37,8 @@ clear_predecessor() {
   flock --unlock 8
 }
 
-# Removes all etcd learners, because an existing learner would keep this node from joining etcd. No other join is
-# running at this point, so any learner is left over from an abandoned join.
+# Removes etcd learners left by abandoned joins, because they would block this node's join.
+# Call this only after waiting for other joins to finish. Runs only on AWS, where Node names have a suffix.
 clear_learners() {
   local members peer
   has_name_suffix || return 0

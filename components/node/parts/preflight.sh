@@ -6,12 +6,12 @@ preflight() {
   check_system
   check_cgroup
   check_clock "$CA_CERTIFICATE"
-  # check_pod_network is not defined on EC2 Auto Scaling instances, whose script must fit the size limit for user data.
+  # Run this check only if the script includes it. EC2 Auto Scaling user data omits it, to fit the size limit.
   ! declare -F check_pod_network >/dev/null || check_pod_network
   if ! is_node; then
     check_resources
     check_ports
-    # check_other_pod_networks is not defined on EC2 Auto Scaling instances, which never have leftover CNI files.
+    # Run this check only if the script includes it. EC2 Auto Scaling instances omit it, as they have no old CNI files.
     ! declare -F check_other_pod_networks >/dev/null || check_other_pod_networks
   fi
   check_endpoint
@@ -53,8 +53,8 @@ check_resources() {
 check_ports() {
   local port ports=(10250) taken
   if [[ -e /etc/kubernetes/manifests && -n $(ls /etc/kubernetes/manifests) ]]; then
-    # Skip the check: static pods from an interrupted `kubeadm init` or `kubeadm join` may hold the ports. The pods are
-    # removed before kubeadm runs again.
+    # Skip the port check, because static pods from an interrupted `kubeadm init` or `kubeadm join` may hold the ports.
+    # Those pods are removed before kubeadm runs again.
     return
   fi
   if [[ $ROLE == control-plane ]]; then
@@ -67,11 +67,10 @@ check_ports() {
   done
 }
 
-# Checks that the API endpoint is reachable. A timeout is an error, but a refused connection is not, because the API
-# servers may not have started yet. Cloud machines retry, because a new load balancer can take minutes to appear in DNS
-# and to serve the machine's availability zone.
+# Checks that the API endpoint is reachable. A refused connection passes, because the API servers may not be up yet.
 check_endpoint() {
   local host=${ENDPOINT%:*} port=${ENDPOINT##*:} seen attempt attempts=1
+  # Retry the connection on cloud machines. A new load balancer can take minutes to appear in DNS and work in all zones.
   ! command -v cloud-init >/dev/null || attempts=40
   for ((attempt = 1; attempt <= attempts; attempt++)); do
     ((attempt == 1)) || sleep 5

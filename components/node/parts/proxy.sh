@@ -2,8 +2,8 @@
 # Adds the cluster's addresses to NO_PROXY on machines that have an egress proxy.
 : "${DIRECT[@]:?}"
 
-# Adds the cluster's addresses ($DIRECT) to NO_PROXY, if a proxy is set. Existing entries stay as they are, because
-# kubeadm copies NO_PROXY into the static pods and any change restarts them.
+# $DIRECT lists the addresses that must bypass the HTTP proxy. Appends those that NO_PROXY does not cover yet.
+# Never reorder or rewrite NO_PROXY: kubeadm copies it into the static pods, so any change restarts them.
 keep_cluster_off_proxy() {
   local name entry names=()
   compgen -e | grep --quiet --ignore-case --line-regexp 'https\?_proxy' || return 0
@@ -19,7 +19,8 @@ keep_cluster_off_proxy() {
   done
 }
 
-# network_of ADDRESS: prints the CIDR of the local subnet that contains ADDRESS. The other nodes are in that subnet too.
+# network_of ADDRESS: prints the CIDR of the local subnet that contains ADDRESS. The other nodes are assumed to be in
+# the same subnet, so adding this CIDR to NO_PROXY lets traffic to them bypass the proxy.
 network_of() {
   local found bits base
   found=$(ip -4 -oneline address show to "$1" | awk '{print $4; exit}') || true

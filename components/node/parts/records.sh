@@ -6,19 +6,19 @@
 # Marker file that exists while kube-proxy still needs a restart for a changed configuration.
 readonly kube_proxy_mark=$state_folder/kube-proxy-changes
 
-# Uploads the configuration to kubeadm's ConfigMaps and updates the addons. As in `kubeadm upgrade`, the addons are
-# updated only once all API servers run the new version.
-# When both are done, saves the configuration's checksum in an annotation. Later runs do nothing while it matches.
+# Uploads the kubeadm configuration to the cluster's ConfigMaps, then updates CoreDNS and kube-proxy.
 reconcile_cluster_config() {
   local recorded
   choose_kube_proxy_mode
+  # The annotation "described" on the kubeadm-config ConfigMap holds the checksum of the last applied configuration.
   recorded=$(config_annotation described)
   [[ $recorded != "$(config_checksum)" ]] || return 0
   phase "uploading the configuration to the kubeadm ConfigMaps"
-  # Remove the old checksum first, so that the next run repeats the upload if this one is interrupted.
+  # Remove the checksum annotation before changing the ConfigMaps, so that an interrupted run is always repeated.
   [[ -z $recorded ]] || annotate_config pulumi-kubeadm/described-
   save_edited_objects configmap/{kubeadm,kubelet}-config
   run_kubeadm init phase upload-config all || explain_kubeadm
+  # As in `kubeadm upgrade`, update CoreDNS and kube-proxy only once all API servers run the new version.
   all_have_the_version || return 0
   if [[ $(config_annotation addons) != "$(addons_checksum)" ]]; then
     phase "updating kubeadm's addons"
@@ -29,17 +29,17 @@ reconcile_cluster_config() {
   record_config_checksum
 }
 
-# Prints a checksum of the configuration that all control planes share: the addon patches, and all kubeadm documents
-# except the first (the node's own InitConfiguration).
+# Prints a checksum of the kubeadm configuration and of the patches for CoreDNS and kube-proxy.
 config_checksum() {
   {
+    # Skip the first YAML document, the InitConfiguration, because it differs between control planes.
     sed '1,/^---$/d' <<<"$CONFIG"
     addon_patches
   } | sha256sum | cut -c1-16
 }
 
-# Prints a checksum of the settings that can affect CoreDNS and kube-proxy. It is config_checksum without the apiServer,
-# controllerManager, scheduler and etcd sections.
+# Prints a checksum of the settings that can affect CoreDNS and kube-proxy.
+# The apiServer, controllerManager, scheduler and etcd sections of the kubeadm configuration are left out.
 addons_checksum() {
   CONFIG=$(awk '/^[a-zA-Z]|^---$/ {skip = /^(apiServer|controllerManager|scheduler|etcd):/} !skip' <<<"$CONFIG") config_checksum
 }
@@ -102,6 +102,7 @@ all_have_the_version() {
 reconcile_addons() {
   local before pods waits=no
   save_edited_objects {configmap,daemonset,role,rolebinding}/kube-proxy deployment/coredns service/kube-dns clusterrole{,binding}/system:coredns
+  # Update CoreDNS before kube-proxy. While kube-proxy restarts, DNS queries would still go to the old CoreDNS pods.
   reconcile_coredns
   if [[ $KUBE_PROXY_MODE == none ]]; then
     in_kube_system delete daemonset,configmap kube-proxy --ignore-not-found >/dev/null
@@ -119,8 +120,6 @@ reconcile_addons() {
 }
 
 # Updates CoreDNS, then restores the kube-dns Service's trafficDistribution, which kubeadm removes.
-# Call this before restarting kube-proxy: while it restarts, kube-proxy cannot update its rules, so DNS queries could
-# keep going to the old CoreDNS pods as they terminate.
 reconcile_coredns() {
   local preference
   preference=$(in_kube_system get service kube-dns --ignore-not-found --output jsonpath='{.spec.trafficDistribution}')

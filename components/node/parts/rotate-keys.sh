@@ -41,7 +41,8 @@ rotate_control_plane() {
   done
 }
 
-# Publishes the trusted CAs for joining nodes. kubeadm copies the CAs from admin.conf to the ConfigMap cluster-info.
+# Publishes the trusted CAs in the ConfigMap cluster-info, where joining nodes read them.
+# kubeadm's bootstrap-token phase fills that ConfigMap from admin.conf.
 publish_authorities() {
   embed_bundle admin
   run_kubeadm init phase bootstrap-token --skip-token-print || explain_kubeadm

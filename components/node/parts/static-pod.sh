@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Inspects a control plane static pod: whether it has stopped or is crash-looping, and its last log lines.
+# Provides helpers that wait for a control plane static pod to stop, detect a crash loop, and print its last log lines.
 : "${replaced:?}"
 
 wait_until_stopped() {
@@ -7,8 +7,8 @@ wait_until_stopped() {
     "kill its container by hand, or reboot the machine"
 }
 
-# Waits for the kubelet, which polls once a second, to notice that the static pods have stopped. Without this pause,
-# starting them again takes 10 to 15 s longer.
+# Waits for the kubelet's once-a-second cleanup of stopped static pods.
+# Restoring a manifest before that cleanup ends would delay its pod by 10 to 15 s.
 let_kubelet_forget() {
   sleep 1.3
 }

@@ -29,10 +29,10 @@ without_first_start() {
   sed '/^ *- --initial-cluster/d' "$1" 2>/dev/null
 }
 
-# A static pod is restarted by removing its manifest and then adding the new one. The kubelet reacts to that
-# immediately, but takes 10 to 15 s to apply an overwritten manifest.
+# The functions below restart a static pod by removing its manifest and then adding the new one. Overwriting the
+# manifest would be slower: the kubelet takes 10 to 15 s to apply an overwritten file.
 
-# The components whose manifest this run has removed.
+# The static pods that this script has stopped for a restart, such as etcd.
 stopped_components=()
 
 # restart_static_pods COMPONENT...: stops these components, then starts them with the new manifests: etcd first, then
@@ -65,10 +65,8 @@ restart_static_pods() {
   rm --recursive --force "$replaced"
 }
 
-# Upgrades the kubelet binary. Call this while the static pods are stopped, because a kubelet of a new minor version
-# abruptly restarts any that are running.
-# If the new binary fails with the old kubelet configuration, restores the old binary. reconcile_kubelet then upgrades
-# the binary and the configuration together.
+# Upgrades the kubelet binary while the static pods are stopped.
+# Doing it later would restart those pods again: a kubelet of a new minor version abruptly restarts running static pods.
 upgrade_kubelet() {
   ! has_program kubelet || return 0
   back_up_kubelet
@@ -76,6 +74,8 @@ upgrade_kubelet() {
   phase "upgrading the kubelet"
   install_programs kubelet
   systemctl restart kubelet
+  # Roll back only if the new kubelet fails, for example because it rejects the old configuration.
+  # A later step then upgrades the binary and the configuration together.
   wait_for 20 "the new kubelet to be healthy" kubelet_stays_healthy || restart_previous_kubelet
 }
 
@@ -111,8 +111,8 @@ restore_missing_manifests() {
   done
 }
 
-# verify_interrupted_restarts COMPONENT...: checks the health of static pods that an interrupted run restarted but never
-# checked. The arguments name the components to skip, because this run will restart them anyway.
+# verify_interrupted_restarts SKIP...: checks the health of static pods that an interrupted run restarted.
+# SKIP names components that need no check, because they are about to be restarted again.
 verify_interrupted_restarts() {
   local file component
   for file in "$replaced"/*.yaml; do

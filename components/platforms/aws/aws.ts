@@ -6,7 +6,7 @@ import { ecrCredentialProvider } from "./ecr";
 import { awsChanges, awsFacts } from "./facts";
 import { awsRules } from "./rules";
 
-/** EC2 instances behind a Network Load Balancer. */
+/** The definition of platform `aws`, which runs the cluster on EC2 instances. */
 export const aws: PlatformDefinition = {
     machinesInFront: ({ awsBastion }) => (awsBastion === undefined ? [bastion] : []),
     sizeKey: "awsMachines",

@@ -236,7 +236,7 @@ function healthz(host?: string): Record<string, unknown> {
     };
 }
 
-/** A container's resources, with the memory request and limit in MiB. */
+/** Returns a container's `resources` field. `requested` and `limit` are amounts of memory in MiB. */
 function memory(requested: number, limit: number): Record<string, unknown> {
     return { resources: { requests: { cpu: "10m", memory: `${requested}Mi` }, limits: { memory: `${limit}Mi` } } };
 }

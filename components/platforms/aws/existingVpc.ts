@@ -46,10 +46,7 @@ async function otherResolvers({ id, cidrBlock, dhcpOptionsId }: ec2.GetVpcResult
     }
 }
 
-/**
- * Reports why the cluster cannot use an existing VPC. An overlap with a secondary CIDR of the VPC is an error only for
- * a new cluster, because a running cluster cannot change its pod and Service subnets.
- */
+/** Reports why the cluster cannot use an existing VPC. */
 export function vpcProblems(config: ClusterConfig, seen: VpcInfo | undefined, exists: boolean): string[] {
     const { awsVpc: vpc, awsZones } = config;
     if (!("id" in vpc) || seen === undefined) {
@@ -58,6 +55,8 @@ export function vpcProblems(config: ClusterConfig, seen: VpcInfo | undefined, ex
     const subnets = [vpc.privateSubnets, vpc.publicSubnets].flatMap((list) =>
         list.map((id, index) => ({ id, wanted: awsZones[index] ?? "", found: seen.subnets[id] })),
     );
+    // For an existing cluster, an overlap with a secondary CIDR is only a warning (see `vpcWarnings`), because
+    // podSubnet and serviceSubnet can no longer change.
     const networks = [seen.cidr, ...(exists ? [] : seen.secondaryCidrs)];
     return [
         ...overlaps(config, networks).map((what) => `${what} of ${vpc.id}; choose a CIDR outside the VPC`),
@@ -79,18 +78,18 @@ export function vpcProblems(config: ClusterConfig, seen: VpcInfo | undefined, ex
     ];
 }
 
-/**
- * Warns about the settings of an existing VPC. For a new cluster: custom DNS servers, which may not resolve the API
- * server's name. For a running cluster: secondary VPC CIDRs that overlap the pod or Service subnet.
- */
+/** Warns about settings of an existing VPC that may break the cluster's networking or DNS. */
 export function vpcWarnings(config: ClusterConfig, seen: VpcInfo | undefined, exists: boolean): string[] {
     const { awsVpc: vpc } = config;
     if (!("id" in vpc) || seen === undefined) {
         return [];
     }
     if (exists) {
+        // For a new cluster, `vpcProblems` reports these overlaps as errors.
         const found = overlaps(config, seen.secondaryCidrs);
-        return found.map((what) => `${what} of ${vpc.id}; pods may be unable to reach machines in that range`);
+        return found.map(
+            (what) => `${what} of ${vpc.id}; pods may be unable to reach machines in the overlapping range`,
+        );
     }
     return seen.otherResolvers.length === 0
         ? []

@@ -9,11 +9,12 @@ import { differs, type PlatformChanges, type PlatformFacts } from "../platformDe
 export interface AwsFacts extends PlatformFacts {
     readonly awsVpc?: string;
     readonly awsZones?: string;
-    /** Subnet ids of an existing VPC. The public ones are recorded only if the cluster uses them. */
+    /** The ids of the private subnets, if the cluster uses an existing VPC. */
     readonly awsPrivateSubnets?: string;
+    /** The ids of the public subnets, if the cluster uses an existing VPC and needs public subnets. */
     readonly awsPublicSubnets?: string;
     readonly awsPublicEndpoint?: boolean;
-    /** The enabled addons, comma-separated. Lists only those that set kubelet flags. */
+    /** The enabled addons that set kubelet flags, such as "cloud-controller, ecr", or "none". */
     readonly awsAddons?: string;
     /** Root volume size of each machine, in GiB. */
     readonly disks?: Readonly<Record<string, number>>;
@@ -58,11 +59,9 @@ function subnetRules(before: AwsFacts, after: AwsFacts): string[] {
         : [];
 }
 
-/**
- * Refuses to move the cluster to other subnets, which would replace all machines at once. The cluster may start using
- * public subnets (`before` is undefined) or stop using them (`after` is undefined).
- */
+/** Refuses to move the cluster to other subnets, because that would replace all machines at once. */
 function subnetProblem(field: string, before: string | undefined, after: string | undefined): string[] {
+    // `before` or `after` is undefined when the cluster starts or stops using public subnets, which is allowed.
     return before === undefined || after === undefined || before === after
         ? []
         : [

@@ -21,8 +21,8 @@ export interface AwsIngressArgs {
 const targetSettings = {
     protocol: "TCP",
     targetType: "instance",
-    // Send the client IP in a PROXY protocol header. With `preserveClientIp`, a pod's connection would be dropped
-    // whenever the NLB routes it back to the pod's own node (hairpinning).
+    // Pass the client IP in a PROXY protocol header, and turn `preserveClientIp` off. That option breaks a pod's
+    // connection to the load balancer if the connection is routed back to the pod's own node.
     proxyProtocolV2: true,
     preserveClientIp: "false",
     deregistrationDelay: 30,

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs a timer that publishes a new join token every 30 minutes, for use by autoscaling nodes.
-# If JOIN_TOKEN is empty, removes the timer instead.
+# JOIN_TOKEN is not a token but the script that the timer runs. An empty value removes the timer.
 : "${JOIN_TOKEN?}"
 
 readonly program=/usr/local/lib/pulumi-kubeadm/join-token
@@ -29,7 +29,8 @@ remove() {
   rm --force "$program"
 }
 
-# Prints the systemd unit that publishes the token. The unit fails and is retried until this control plane has joined.
+# Prints the systemd service that writes a new join token to an AWS SSM parameter. The service fails and is retried
+# until this control plane has joined the cluster.
 service() {
   cat <<UNIT
 [Unit]

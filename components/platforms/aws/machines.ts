@@ -106,8 +106,10 @@ export class AwsMachine extends pulumi.ComponentResource {
                 // Ignore `ebsBlockDevices`, because `pulumi refresh` adds attached PersistentVolumes to that list. The
                 // resulting diff would replace the instance.
                 ignoreChanges: ["ebsBlockDevices"],
-                // Replace the instance when it switches between spot and on-demand, which AWS cannot do in place. Also
-                // replace it on the user's request (`generation`) and for an etcd restore (`origin`).
+                // Replace the instance when:
+                // - it switches between spot and on-demand, which AWS cannot do in place;
+                // - the user asks for a replacement, which increases `generation`;
+                // - an etcd snapshot is restored, which changes `origin`.
                 replacementTrigger: joinNonEmpty(spec.isSpot ? "spot" : "", spec.generation, args.origin),
                 additionalSecretOutputs: ["userData"],
             },

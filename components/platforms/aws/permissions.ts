@@ -24,7 +24,7 @@ export interface Permissions {
 export type PermissionCheck =
     | {
           readonly caller: string;
-          /** Actions that the caller's policies deny or do not allow. */
+          /** The actions that the current AWS identity is not allowed to perform. */
           readonly refused: readonly Permissions[];
           /**
            * IAM actions that the policy simulator could not evaluate, and the condition keys whose values it lacked.
@@ -224,7 +224,7 @@ export async function simulatePermissions(config: ClusterConfig): Promise<Permis
         // can make it wrongly deny every action.
         if ((await denied([knownAllowedAction])).length > 0) {
             return {
-                unknown: `the IAM policy simulator is unreliable in this account: it denies ${knownAllowedAction}, although ${caller} is allowed to call it`,
+                unknown: `the IAM policy simulator is unreliable in this account: it denies ${knownAllowedAction}, although ${caller} has that permission`,
             };
         }
         const answers = await Promise.all(
@@ -234,8 +234,8 @@ export async function simulatePermissions(config: ClusterConfig): Promise<Permis
                 );
                 const results = await denied(permissions.actions, [`arn:${partition}:${resource}`]);
                 const actions = results.map(({ actionName }) => actionName);
-                // The simulator may wrongly deny an action if a policy uses a condition key whose value it does not
-                // know. It reports such keys only in requests without a resource ARN, so ask again without the ARN.
+                // A denial is unreliable if the simulator lacks the value of an IAM condition key. Ask again without a
+                // resource ARN, because only then does the simulator report missing keys.
                 const unsure = actions.length === 0 ? [] : await denied(actions);
                 const unclear = unsure.filter(({ missingContextKeys }) => missingContextKeys.length > 0);
                 return { permissions, actions, unclear };
@@ -287,5 +287,5 @@ export function uncheckedPermissions(seen: PermissionCheck): string | undefined 
     const { actions, keys } = seen.unclear;
     return actions.length === 0
         ? undefined
-        : `permissions that depend on the IAM condition keys ${keys.join(", ")} are not checked: ${actions.join(", ")}`;
+        : `could not check permissions that depend on the IAM condition keys ${keys.join(", ")}; make sure that you may call ${actions.join(", ")}`;
 }

@@ -62,7 +62,10 @@ export interface AwsMachineSpec {
     readonly instanceType: string;
     readonly diskGibibytes: number;
     readonly isSpot: boolean;
-    /** Counts the replacements requested through the config key `replace`. A new count recreates the instance. */
+    /**
+     * How many times the user has requested a replacement of this machine through the config key `replace`. Pulumi
+     * replaces the instance when this number changes.
+     */
     readonly generation: number;
 }
 

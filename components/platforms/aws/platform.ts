@@ -37,7 +37,7 @@ export interface AwsPlatformArgs {
     readonly region: string;
     /** The AMI id for new instances. */
     readonly image: string;
-    /** Identifies the last etcd restore; empty if there was none. A new value replaces all nodes. */
+    /** The id of the last etcd restore; empty if there was none. When the id changes, Pulumi replaces all nodes. */
     readonly origin: string;
     /** Whether a node's replacement instance is created before the old one is deleted. */
     readonly surges: boolean;
@@ -153,9 +153,8 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
                 instanceProfile: this.iam.profile(kind),
                 proxy: this.admin.connection,
             };
-            // An instance depends on the bastion in two cases:
-            // - The user supplied the bastion, which must be validated before any instance is created.
-            // - The instance is an etcd machine. Before a replacement, the bastion must remove the old etcd member.
+            // If `args.bastion` is undefined, the user brings their own bastion, which must be validated first.
+            // An etcd instance needs the bastion too, because etcdctl runs there to remove a replaced member.
             const after = args.bastion === undefined || kind === "etcd" ? [bastion] : [];
             return new AwsMachine(
                 `${name}-${spec.name}`,
@@ -290,8 +289,8 @@ export async function createAwsPlatform(
         region: seen.region,
         image: seen.image,
         origin: restore.origin,
-        // When restoring an etcd snapshot, delete the old instances first. The old and the restored cluster would
-        // otherwise both answer at the same endpoint.
+        // During an etcd restore, delete each old instance before creating the new one. Otherwise the old and the
+        // restored cluster would both answer at the same endpoint.
         surges: !isRestored,
         data,
     });

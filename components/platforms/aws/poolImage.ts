@@ -11,7 +11,9 @@ export function rootDevice(image: string): pulumi.Output<string> {
 export async function warnOfOldImage({ name }: { readonly name: string }, image: string): Promise<void> {
     const state = await stateOf(image);
     if (state !== undefined) {
-        const repair = `to switch to the latest image, run npm start -- --replace '**::${name}-birth' (this replaces the pool's instances and deletes all data on their disks)`;
+        const repair =
+            `to pin the latest image instead, run npm start -- --replace '**::${name}-birth' ` +
+            "(this replaces the pool's instances and deletes all data on their disks)";
         await pulumi.log.warn(`pool ${name}: its image ${image} is ${state}; ${repair}`);
     }
 }

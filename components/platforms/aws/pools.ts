@@ -59,8 +59,8 @@ export class AwsPools extends pulumi.ComponentResource {
     }
 
     /**
-     * Creates the Auto Scaling groups. The groups wait for the nodes that are not autoscaled (`members`), so those
-     * nodes are upgraded before any pool instance starts with a new Kubernetes version.
+     * Creates the Auto Scaling groups. `members` makes the groups wait until the control planes and fixed-size workers
+     * are Ready. A Kubernetes upgrade therefore reaches the autoscaled instances last.
      */
     readonly join: NonNullable<Platform["makeSelfJoining"]> = (userDataOf, members) => {
         const { pools, tags, controlPlanes, ingress } = this.args;
@@ -156,8 +156,8 @@ export class AwsPools extends pulumi.ComponentResource {
                     ...scalerTags(pool, tags),
                 }).map(([key, value]) => ({ key, value, propagateAtLaunch: !key.startsWith(scaler) })),
             },
-            // Ignore changes to `initialLifecycleHooks`, which would replace the group. `makeHook` applies them
-            // instead.
+            // Ignore `initialLifecycleHooks`, because a change to that input would replace the group. A separate
+            // LifecycleHook resource keeps the hook up to date.
             { parent: this, dependsOn, ignoreChanges: ["initialLifecycleHooks"] },
         );
     }
@@ -240,8 +240,8 @@ const hook = {
 };
 
 /**
- * How long AWS waits after a new instance has joined before it terminates the old one. Pods can start moving in that
- * time.
+ * During an instance refresh, AWS waits this long after a new instance has joined before it terminates an old instance.
+ * The delay gives the new node time to start running pods.
  */
 const warmupSeconds = 120;
 

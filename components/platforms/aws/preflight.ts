@@ -103,8 +103,8 @@ async function lookUpInstanceTypes(names: readonly string[]): Promise<Record<str
 async function lookUpQuota(): Promise<number | undefined> {
     // The timeout only stops the wait. The AWS call cannot be cancelled, and keeps this process alive until it returns.
     const silence =
-        `Service Quotas did not respond in ${quotaSeconds} s; the quota check is skipped, but Pulumi cannot exit until the AWS provider ` +
-        "stops retrying; lower aws:maxRetries to shorten the wait";
+        `Service Quotas did not respond in ${quotaSeconds} s; Pulumi continues, but cannot exit ` +
+        "until the AWS provider stops retrying (lower aws:maxRetries to shorten the wait)";
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_, reject) => {
         timer = setTimeout(reject, quotaSeconds * 1000, new Error(silence));

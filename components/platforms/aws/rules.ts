@@ -14,7 +14,10 @@ const everybody = "0.0.0.0/0";
 /** Minimum root volume size in GiB, for the operating system, container images and logs. */
 const smallestDisk = 16;
 
-/** The enabled addons that set kubelet flags. These flags must be in place before a node joins. */
+/**
+ * The enabled addons that set kubelet flags: all except ebs-csi. These addons cannot be added or removed later, because
+ * a node needs the flags when it first joins.
+ */
 export function kubeletAddons({ awsAddons }: ClusterConfig): string[] {
     return awsAddons.filter((addon) => addon !== "ebs-csi").sort();
 }
@@ -129,8 +132,8 @@ export function capacityWarnings(config: ClusterConfig): string[] {
     const room = zoneCapacity(vpc.cidr);
     return needed > room
         ? [
-              `awsVpc: cidr: ${vpc.cidr} has ${room} addresses per zone, but while machines are being replaced a zone ` +
-                  `may need ${needed}; use fewer machines or, if the cluster does not exist yet, a larger CIDR`,
+              `awsVpc: cidr: ${vpc.cidr} has ${room} addresses per zone, but replacing machines ` +
+                  `may need ${needed} in one zone; use fewer machines or, if the cluster does not exist yet, a larger CIDR`,
           ]
         : [];
 }

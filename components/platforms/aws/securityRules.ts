@@ -18,7 +18,7 @@ export type Side = Group | "allowed" | "anybody";
 export interface Rule {
     readonly from: Side;
     readonly to: Side;
-    /** The source CIDRs, if `from` is "allowed". @default `awsAllowedCidrs` */
+    /** The source CIDRs of a rule with `from: "allowed"`. Defaults to the config key `awsAllowedCidrs`. */
     readonly cidrs?: readonly string[];
     readonly protocol: "tcp" | "udp" | "icmp" | "all";
     /** First and last port, or ICMP type and code. Not set for protocol "all". */
@@ -129,8 +129,8 @@ export function rulesOf(args: RuleArgs): Rule[] {
             reason: from === "worker" ? "pods call whom they call" : "packages, software and images",
         })),
     ];
-    // Drop the rules for security groups that this stack does not create. The exception is traffic from a user-provided
-    // bastion to the cluster, which must still be allowed.
+    // Drop the rules for security groups that this stack does not create. Keep the rules for traffic from the bastion
+    // to the cluster, even if the user brings their own bastion.
     const mayCome = (from: Side, to: Side): boolean => exists(groups, from) || (from === "bastion" && to !== "anybody");
     return all.filter(({ from, to }) => mayCome(from, to) && exists(groups, to));
 }
@@ -145,8 +145,8 @@ function ingressRules(spec: AwsIngressSpec, bastion: string | undefined): Rule[]
     // The security groups that may connect to an internal load balancer. An internet-facing one gets no such rules:
     // machines connect to it from public IPs, which a source security group does not match.
     const insiders: readonly Group[] = spec.isPublic ? [] : ["bastion", ...nodes];
-    // For an internal load balancer, `insiders` already creates a rule for the bastion. Drop the bastion's CIDR from
-    // the user's list, because AWS rejects duplicate rules.
+    // An internal load balancer already has a rule for the bastion. Skip the bastion's CIDR here, because AWS rejects
+    // duplicate rules.
     const cidrs = spec.cidrs.filter((cidr) => spec.isPublic || cidr !== bastion);
     const tcp = (from: Side, to: Side, port: number, reason: string): Rule => ({
         from,

@@ -53,7 +53,7 @@ export interface AwsBastionSettings {
     readonly user: string;
     /** Public SSH host key: "ssh-ed25519 AAAA...". */
     readonly hostKey: string;
-    /** The source from which the machines accept the bastion's connections: a security group id or a CIDR. */
+    /** The bastion's security group id or CIDR. The cluster's security groups allow connections from this source. */
     readonly from: string;
 }
 

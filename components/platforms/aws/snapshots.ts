@@ -35,7 +35,10 @@ export function grantUploads(
     return [new iam.RolePolicy(name, { role, policy: policy([statement]) }, opts)];
 }
 
-/** The partition for an ARN in a policy: `aws` in commercial regions, and a wildcard in GovCloud, China and the like. */
+/**
+ * Returns the ARN partition for an IAM policy: "aws" in commercial regions. All other regions get "*", which matches
+ * any partition, such as aws-cn or aws-us-gov.
+ */
 export function partitionOf(region: string): string {
     return /^(?!cn-)[a-z]{2}-[a-z]+-\d+$/.test(region) ? "aws" : "*";
 }

@@ -9,8 +9,8 @@ main() {
     kill_interrupted_step
   fi
   one_at_a_time
-  # Also take a machine-wide lock, because the lock of `one_at_a_time` covers only one node name. When a machine is
-  # renamed, Pulumi may run the cleanup for the old name and the setup for the new name at the same time.
+  # Lock the whole machine, not just this node name. After a rename, Pulumi may clean up the old name and set up the new
+  # name at the same time.
   exec 8>/run/pulumi-kubeadm-claim.lock
   flock 8
   if [[ ${1:-} == delete ]]; then
@@ -42,8 +42,8 @@ refuse_claimed_machine() {
 take_machine() {
   await_address
   if [[ -n $claimed_as ]]; then
-    # Refuse to rename a machine that runs etcd. The Pulumi program checks this too, but only once the stack has had a
-    # successful `pulumi up`.
+    # If the machine runs etcd, refuse to reuse it under another node name. The Pulumi program checks this too, but only
+    # after the stack's first successful `pulumi up`.
     [[ $claimed_for == "$NODE" ]] || ! pidof etcd >/dev/null ||
       fail "the machine is already in use as $claimed_for, and runs an etcd member" "the \"hosts\" key now lists the machine under another name" \
         "list this machine as $claimed_for again, and use another for $NODE; if $claimed_for has already been replaced, stop etcd on this machine"
@@ -56,7 +56,7 @@ take_machine() {
   put_file "$machine_of" 0644 "$CLUSTER"$'\n'"$IDENTITY"$'\n'"$NODE"
 }
 
-# Rejects immutable operating systems, whose /usr is read-only.
+# Fails if /usr/local is not writable, as on an immutable operating system.
 refuse_read_only_system() {
   local output
   output=$(install --directory "$records" 2>&1) ||
@@ -77,10 +77,10 @@ is_ours() {
   [[ $claimed_by == "$CLUSTER" && $claimed_for == "$NODE" ]]
 }
 
-# Whether the file $machine_of is a leftover of an interrupted `pulumi up`, and so is safe to overwrite.
-# The signs: the file has this cluster's name but a different cluster id, and nothing is installed on the machine.
+# Whether an interrupted `pulumi up` reserved the machine but installed nothing, so it is safe to reserve again.
 is_orphaned_claim() {
   local record
+  # $CLUSTER is "NAME ID". The ID is random, so a retry gets a new ID unless Pulumi saved the first one.
   [[ ${claimed_by% *} == "${CLUSTER% *}" && $claimed_by != "$CLUSTER" && ! -e $haproxy_ca ]] || return 1
   for record in "$records"/*; do
     [[ ! -e $record || $record == "$records/keeps-its-name" ]] || return 1
@@ -96,8 +96,8 @@ release() {
   clear_machine
 }
 
-# Kills the processes that an interrupted `pulumi up` left running, such as kubeadm; the machine is about to be reset
-# anyway. Kills nothing while apt-get or dpkg is among them, so that a package installation can finish.
+# Kills the processes that an interrupted `pulumi up` left running, such as kubeadm. This is safe, because the caller
+# resets the machine next.
 kill_interrupted_step() {
   local pid pids name
   name=$(cat /etc/kubernetes/pulumi-kubeadm/node-name 2>/dev/null || echo "$NODE")
@@ -105,6 +105,7 @@ kill_interrupted_step() {
   # search.
   mapfile -t pids < <(find /proc -maxdepth 3 -path '*/fd/*' \( -lname "/run/pulumi-kubeadm-$NODE.lock" -o -lname "/run/pulumi-kubeadm-$name.lock" \) 2>/dev/null |
     sed 's#/fd/[0-9]*$##; s#.*/##' | sort --unique || true)
+  # Do not interrupt a package installation. Kill nothing, and let the caller wait for the lock.
   for pid in "${pids[@]}"; do
     [[ $(cat "/proc/$pid/comm" 2>/dev/null) != @(apt-get|dpkg) ]] || return 0
   done

@@ -23,7 +23,8 @@ export function hostsFacts(config: ClusterConfig): HostsFacts {
     const front = balancer ?? config.hosts[admin];
     const ipv6 = dualStackHosts(config).map(([name, host]) => [name, host.ipv6Address ?? ""] as const);
     return {
-        // Users connect to `controlPlaneEndpoint` if it is set, and to the load balancer's own address otherwise.
+        // If the cluster has a load balancer, save the host at which users reach it. `controlPlaneEndpoint` takes
+        // precedence over the load balancer's own address.
         ...(own === undefined ? {} : { loadBalancerHost: endpoint === undefined ? own : endpointParts(endpoint).host }),
         ...(virtualAddress === undefined ? {} : { virtualAddress }),
         ...(front === undefined
@@ -50,7 +51,7 @@ function addressChanges(before: HostsFacts, after: HostsFacts): PlatformChanges 
             ? []
             : effectOn(
                   holders(after),
-                  `keepalived provides failover for the virtual IP ${after.virtualAddress}`,
+                  `keepalived is set up to share the virtual IP ${after.virtualAddress}`,
                   "virtualAddress",
               )),
     ];
@@ -58,8 +59,9 @@ function addressChanges(before: HostsFacts, after: HostsFacts): PlatformChanges 
 }
 
 const endpointAdvice =
-    "if the endpoint is an IP address, set virtualAddress to that IP and give the machine that now holds it a different address; " +
-    'if the endpoint is a DNS name, keep the name and point it at virtualAddress (docs/hosts.md, "An address that moves")';
+    "if the current endpoint is a machine's IP, give that machine a new IP, " +
+    "then set virtualAddress to the old IP; " +
+    'if it is a DNS name, keep the name and point it at virtualAddress (docs/hosts.md, "An address that moves")';
 
 /** The machines that can hold the virtual IP: the load balancers if there are two, otherwise the control planes. */
 function holders({ machines = {} }: HostsFacts): string[] {

@@ -3,7 +3,7 @@ import type { PlatformDefinition } from "../platformDefinition";
 import { hostsChanges, hostsFacts } from "./facts";
 import { hostRules } from "./rules";
 
-/** The platform for existing machines. */
+/** Implements `platform: hosts`, which builds the cluster on existing machines over SSH. */
 export const hosts: PlatformDefinition = {
     machinesInFront: ({ hosts: given }) => [loadBalancer, secondLoadBalancer, admin].filter((name) => name in given),
     sizeKey: "hosts",

@@ -11,21 +11,21 @@ export interface MachineIdentities extends Pick<PlatformFacts, "machines"> {
      * the server is rebuilt, such as the server id plus the image id.
      */
     readonly identities?: Readonly<Record<string, string>>;
-    /** The current host key of each machine whose key has changed since the machine was added to the cluster. */
+    /** The current SSH host keys, by machine name. Lists only keys that changed after the machine was added. */
     readonly hostKeys?: Readonly<Record<string, string>>;
 }
 
 /**
- * A placeholder for a host's `identity` field when the value is not yet known during a preview. The preview then
- * assumes that the server will be rebuilt.
+ * Stands in for a host's `identity` setting (such as a VM id) while a preview does not know the value. The machine then
+ * counts as replaced, because Pulumi is probably about to create or rebuild it.
  */
 export const pendingIdentity = "known-by-the-update";
 
 /**
- * Compares a host's settings with those of the last `pulumi up`, to detect a replaced machine. Returns:
- * - `other` if `address` or `identity` has a new value (adding or removing `identity` does not count);
- * - `new-key` if only the SSH host key differs; the caller must log in to see whether the machine was reinstalled;
- * - `same` otherwise.
+ * Detects whether an entry of `hosts` still refers to the same machine as in the last `pulumi up`. Returns:
+ * - "other" for a different machine: the address or the `identity` setting (such as a VM id) has changed;
+ * - "new-key" if only the SSH host key has changed. The caller must log in to check for a reinstall;
+ * - "same" otherwise.
  */
 export function compareHost(
     before: MachineIdentities,
@@ -33,6 +33,8 @@ export function compareHost(
     { address, hostKey, identity }: HostSettings,
 ): "same" | "new-key" | "other" {
     const known = before.identities?.[name];
+    // The machine counts as rebuilt if `identity` is not known yet, or if its old and new values are both set and
+    // differ.
     const isRebuilt = identity === pendingIdentity || (known !== undefined && (identity ?? known) !== known);
     if (isRebuilt || before.machines?.[name]?.split(" ")[0] !== address) {
         return "other";
@@ -46,9 +48,9 @@ export function hostKeyOf({ machines, hostKeys }: MachineIdentities, name: strin
 }
 
 /**
- * Computes the machine ids to save in the stack outputs. An id consists of the `address`, `hostKey` and `identity` that
- * the machine had when it was added, and changes only when the machine is replaced. `rekeyed` lists machines that got a
- * new SSH host key without being reinstalled; they keep their ids.
+ * Returns an id for each machine, to be saved in the stack outputs. The id changes only when the machine is replaced.
+ *
+ * @param rekeyed The machines that got a new SSH host key without being reinstalled. They keep their ids.
  */
 export function machineIdentities(
     config: ClusterConfig,
@@ -61,6 +63,7 @@ export function machineIdentities(
     for (const [name, host] of usedHosts(config)) {
         const kept = rekeyed.includes(name) || compareHost(before, name, host) === "same" ? before : {};
         const identity = host.identity ?? kept.identities?.[name];
+        // Keep the saved id, or build a new one such as "10.0.0.11 ssh-ed25519 AAAA...".
         machines[name] = kept.machines?.[name] ?? [host.address, host.hostKey, identity ?? []].flat().join(" ");
         if (identity !== undefined) {
             identities[name] = identity;
@@ -77,8 +80,8 @@ export function machineIdentities(
 }
 
 /**
- * The SSH connection to a machine in `hosts`. Undefined if the machine is not listed. Also undefined while previewing
- * an update that will create or rebuild the machine or its bastion.
+ * Returns the SSH connection to a machine in the config key `hosts`. Returns undefined if the machine is not listed, or
+ * if Pulumi has yet to create or rebuild the machine or its bastion.
  */
 export function configuredConnection(config: ClusterConfig, name: string): Connection | undefined {
     const { hosts, hostsKey: privateKey, hostsBastion: bastion = name } = config;

@@ -40,8 +40,8 @@ export interface HostSpec extends HostInputs {
     /** How many times this machine has been replaced through the config key `replace`. */
     readonly generation: number;
     /**
-     * The `hostKey` and `identity` that the machine had when it was added to the cluster. Pulumi replaces the machine
-     * when this value changes, so it stays the same if only the SSH host key is rotated. @default the current host key
+     * The machine's ID, based on its first SSH host key. If the ID changes, Pulumi replaces the machine.
+     * @default the current SSH host key
      */
     readonly claimedAs?: string | undefined;
     /**
@@ -73,9 +73,9 @@ export interface HostsPlatformArgs {
     readonly loginKey: pulumi.Input<string> | undefined;
     /** Whether SSH connections to the other machines use `admin` as a jump host. */
     readonly overAdmin: boolean;
-    /** Identifies the last etcd restore; empty if there was none. */
+    /** The id of the last etcd restore, as "<count>: <snapshot>, sha256 <checksum>"; empty if there was none. */
     readonly origin: string;
-    /** Makes an etcd restore rebuild the machines: they all depend on this resource, and each restore replaces it. */
+    /** A resource that Pulumi replaces whenever an etcd snapshot is restored. All machines depend on it. */
     readonly data: pulumi.Resource;
     /** Prefix for the machines' resource names. @default none */
     readonly prefix?: string;
@@ -190,14 +190,15 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
         const over = args.overAdmin ? this.admin : undefined;
         const second = args.secondLoadBalancer === undefined ? [] : [machine(args.secondLoadBalancer, over)];
         this.loadBalancers = args.admin.role === "load-balancer" ? [this.admin, ...second] : [];
-        // In a running cluster, make the nodes depend on `admin`, the machine that runs kubectl. Otherwise an update
-        // that replaces both could wipe `admin` while it is draining a node.
+        // In a running cluster, make the nodes wait for `admin`, the machine that runs kubectl. Otherwise Pulumi could
+        // wipe `admin` in the middle of draining a node.
         const after = args.isRunning ? [this.admin.resource] : [];
         this.machines = args.nodes.map((spec) => machine(spec, over, after));
         const shares = args.admin.adoption === "observe" ? [] : this.shareAddress(args);
-        // Make nodes wait for keepalived before they join. Skip the wait in a running cluster without load balancers,
-        // where keepalived runs on the control planes. Replacing a control plane could otherwise deadlock: new nodes
-        // wait for keepalived, keepalived waits for the replacement, and the replacement waits for the new nodes.
+        // Nodes wait for keepalived (`shares`) before they join, except in a running cluster without load balancers.
+        // There keepalived runs on the control planes, and replacing control planes A and B would deadlock:
+        // - The new A waits for keepalived on all control planes, including the new B.
+        // - The new B is set up only after the new A has joined, to keep etcd's quorum.
         this.movingEndpoint = this.loadBalancers.length > 0 || !args.isRunning ? shares : [];
         this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
         this.knownHosts = knownHosts([this.admin, ...second, ...this.machines]);
@@ -307,8 +308,8 @@ class HostMachine extends pulumi.ComponentResource {
             connection,
             address: pulumi.output(address),
             ipv6Address: spec.ipv6Address,
-            // Include `resource.id` only to create a dependency. Pulumi then reserves the machine before it creates any
-            // resource that uses the machine, and deletes those resources before it wipes the machine.
+            // `resource` marks the machine as in use, and wipes the machine when deleted. Its ID is included only so
+            // that everything on the machine depends on `resource`.
             identity: pulumi.all([resource?.id, identityText]).apply(([, text]) => text),
             resource: resource ?? this,
         };
@@ -317,8 +318,8 @@ class HostMachine extends pulumi.ComponentResource {
 }
 
 /**
- * Values that make Pulumi wipe the machine and set it up again when they change. `generation` changes when the user
- * lists the machine in the config key `replace`. `restore` changes when an etcd snapshot is restored.
+ * Returns replacement triggers. When one changes, Pulumi wipes the machine and sets it up again.
+ * `generation` counts the replacements that the user requested. `origin` is the id of the last etcd restore.
  */
 function replacementInputs({ generation }: HostSpec, origin: string): Readonly<Record<string, number | string>> {
     return {

@@ -76,10 +76,10 @@ function nameRules(config: ClusterConfig): string[] {
         ...Object.keys(config.hosts)
             .filter((name) => !known.includes(name))
             .map((name) => {
-                const problem = `hosts: "${name}" is not a machine of this cluster; `;
+                const problem = `hosts: "${name}" is not an expected machine name; `;
                 // A name such as "worker-9" belongs to an existing pool, so that pool's node count is probably too low.
                 if (poolNameOf(config, name) !== undefined) {
-                    return `${problem}raise the node count of its pool, or remove the entry`;
+                    return `${problem}increase the pool's node count to include it, or remove the entry`;
                 }
                 const hint = nearest(name, known);
                 return hint === undefined || hint in config.hosts
@@ -102,7 +102,7 @@ function adminRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: Clus
     }
     return administers && controlPlaneEndpoint === undefined && virtualAddress === undefined
         ? [
-              `controlPlaneEndpoint: is missing, and "hosts" has no ${loadBalancer} entry; set this key to the address of your own load balancer ` +
+              `controlPlaneEndpoint: is missing, and "hosts" has no ${loadBalancer} entry; set controlPlaneEndpoint to the address of your own load balancer ` +
                   "(for example api.example.com:6443), or set virtualAddress",
           ]
         : [];
@@ -119,8 +119,8 @@ function bastionRules({ hosts: given, hostsBastion }: ClusterConfig): string[] {
 }
 
 /**
- * Validates `controlPlaneEndpoint` for a cluster with one HAProxy machine. The port must be 6443, and the host must not
- * be the address of any other machine.
+ * Validates `controlPlaneEndpoint` for a cluster with one load balancer. The port must be 6443, and the host must not
+ * be the address of another machine in `hosts`.
  */
 function endpointRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: ClusterConfig): string[] {
     const balancer = given[loadBalancer];

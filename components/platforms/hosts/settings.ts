@@ -76,8 +76,8 @@ export const hostsKeys = {
     },
     /**
      * Virtual IP for the API server: an unused address in the machines' network. It fails over between `load-balancer`
-     * and `load-balancer-2`. If `hosts` lists an `admin` machine instead of load balancers, the address fails over
-     * between the control planes. See [hosts.md](hosts.md#an-address-that-moves).
+     * and `load-balancer-2`, or between the control planes if `hosts` lists no load balancer.
+     * See [hosts.md](hosts.md#an-address-that-moves).
      */
     virtualAddress: { type: "IPv4 address", read: word, absent: "none", example: "10.0.0.10" },
     /**

@@ -8,7 +8,7 @@ import { subnetsContaining } from "../../../config/rules/network";
 /** Address ranges that cannot be used for a virtual IP. */
 const unusable = ["loopback", "linkLocal", "multicast", "broadcast", "unspecified"];
 
-/** Checks that the virtual IP is unused, has machines to fail over between, and matches the cluster's endpoint. */
+/** Validates `virtualAddress`: the IP must be unused, allow failover, and match `controlPlaneEndpoint`. */
 export function virtualAddressRules(config: ClusterConfig): string[] {
     const { virtualAddress, hosts } = config;
     if (virtualAddress === undefined) {
@@ -49,7 +49,8 @@ function pairRules(hosts: ClusterConfig["hosts"]): string[] {
     return first
         ? [
               `virtualAddress: failover is not possible with only one ${loadBalancer}; add ${secondLoadBalancer} to the "hosts" key, ` +
-                  `or rename ${loadBalancer} to ${admin} (a machine that only runs kubectl), so that the control planes share the virtual IP`,
+                  `or rename ${loadBalancer} to ${admin}, ` +
+                  "so that the control planes share the virtual IP instead",
           ]
         : [
               `hosts: ${secondLoadBalancer} requires a first load balancer; add ${loadBalancer}, or remove ${secondLoadBalancer}`,

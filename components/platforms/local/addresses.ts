@@ -10,7 +10,7 @@ const workers = 100;
 const pair = { "load-balancer": 6, "load-balancer-2": 7 };
 /** The base offset in the subnet for each kind of machine. For example, control-plane-2 is at offset 10 + 2. */
 const roles: Readonly<Record<string, number>> = { "control-plane": 10, etcd: 30, worker: workers };
-/** The subnet offsets (40 to 99) that can be assigned to `workerPools` nodes. */
+/** The addresses reserved for `workerPools` nodes, as offsets in the subnet: x.x.x.40 to x.x.x.99. */
 const others = Array.from({ length: 60 }, (_, index) => 40 + index);
 /** How many addresses at the end of the subnet are reserved for gateways and broadcast. */
 export const reservedAddresses = 5;
@@ -19,8 +19,9 @@ export const reservedAddresses = 5;
 export type Hosts = Readonly<Record<string, number>>;
 
 /**
- * The IP address of a local machine. Its offset in the subnet is 5 for load-balancer, 10+N for control-plane-N, 30+N
- * for etcd-N and 100+N for worker-N. Other machines are looked up in the `hosts` argument.
+ * Returns the IP address of a machine's container. Most addresses follow from the name: worker-2 is x.x.x.102.
+ *
+ * @param hosts The last octets of the addresses of `workerPools` nodes, by node name.
  */
 export function localAddress(subnet: string, name: string, hosts: Hosts = {}): string {
     const host = fixedHost(name) ?? hosts[name];
@@ -46,15 +47,13 @@ export function pairAddress(subnet: string, name: keyof typeof pair): string {
     return addressAt(parseSubnet(subnet), pair[name]);
 }
 
-/**
- * Assigns subnet offsets to the nodes of `workerPools`. Existing nodes keep theirs, and a new node gets the lowest free
- * one. Offsets of removed nodes are reused last, because their containers may still exist.
- */
+/** Picks the last octet of the IP address for each new `workerPools` node. Existing nodes keep their addresses. */
 export function assignHosts(names: readonly string[], before: Hosts): Hosts {
     const hosts = new Map(Object.entries(before));
     for (const name of names.filter((each) => fixedHost(each) === undefined && !hosts.has(each))) {
         const taken = [...hosts.values()];
         const gone = [...hosts.keys()].find((each) => !names.includes(each));
+        // Prefer an unused address, because Pulumi may not have deleted a removed node's container yet.
         const free = others.find((host) => !taken.includes(host)) ?? hosts.get(gone ?? "");
         if (free === undefined) {
             throw new Error(`all ${localPoolLimit} IP addresses reserved for workerPools nodes are in use`);
@@ -67,12 +66,12 @@ export function assignHosts(names: readonly string[], before: Hosts): Hosts {
     return Object.fromEntries(hosts);
 }
 
-/** How many default workers (worker-1, worker-2, ...) fit into the local subnet. */
+/** The highest `workerNodes` count for which the Docker subnet has enough IP addresses. */
 export function localWorkerLimit(subnet: string): number {
     return size(parseSubnet(subnet)) - 1 - reservedAddresses - workers;
 }
 
-/** How many nodes all `workerPools` together can have. */
+/** The maximum total number of `workerPools` nodes. Each node needs one address from a reserved IP range. */
 export const localPoolLimit = others.length;
 
 function fixedHost(name: string): number | undefined {

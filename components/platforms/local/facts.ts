@@ -9,10 +9,10 @@ export interface LocalFacts extends PlatformFacts {
     readonly localSubnet?: string;
     readonly localApiPort?: number;
     readonly localSshPort?: number;
-    /** The HTTP and HTTPS ports are undefined if ingress is off. */
+    /** The localhost ports for HTTP and HTTPS ingress traffic; undefined if ingress is off. */
     readonly localHttpPort?: number;
     readonly localHttpsPort?: number;
-    /** Undefined if the cluster has a single load balancer. */
+    /** The number of load balancers; undefined means one. */
     readonly localLoadBalancers?: 2;
 }
 
@@ -67,7 +67,7 @@ const pairEffects: readonly Effect[] = [
     ...effectOn(
         [secondLoadBalancer],
         {
-            text: "the API server's IP moves to this machine, which drops the currently open connections",
+            text: "takes over the API server's IP from load-balancer as a virtual IP; open connections are dropped",
             api: "reconnect",
         },
         "localLoadBalancers",

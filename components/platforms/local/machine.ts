@@ -19,10 +19,7 @@ export interface LocalMachineSpec {
     readonly address: string;
     readonly ipv6Address?: string | undefined;
     readonly size: MachineSize;
-    /**
-     * How many times the user has replaced this machine with the config key `replace`. A new value recreates the
-     * container.
-     */
+    /** Counts the replacements that the user requested for this machine. A new value recreates the container. */
     readonly generation: number;
     /** The id of the cluster's last etcd restore; empty if there was none. A new id recreates the container. */
     readonly origin: string;
@@ -112,7 +109,7 @@ function describe({ spec, publish }: LocalMachineArgs): pulumi.Inputs {
     return { address: spec.address, publish, ...replacementInputs(spec) };
 }
 
-/** Inputs that recreate the container when they change: machine size, replacement count and etcd restore id. */
+/** Returns the settings that make Pulumi recreate the container when one of them changes. */
 function replacementInputs({ size, generation, origin }: LocalMachineSpec): Readonly<Record<string, number | string>> {
     return {
         ...size,

@@ -101,7 +101,7 @@ export interface LocalPlatformArgs {
     readonly controlPlaneEndpoint: string;
     /** Id of the cluster's last etcd restore; empty if there was none. */
     readonly origin: string;
-    /** A resource that Pulumi replaces on each etcd restore. All machines depend on it, so a restore rebuilds them. */
+    /** A resource that Pulumi replaces whenever an etcd snapshot is restored. All machines depend on it. */
     readonly data: pulumi.Resource;
     /** The names of the resources in the Pulumi state. */
     readonly existingResources: ReadonlySet<string>;
@@ -165,8 +165,8 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
                 : new LocalMachine(`${name}-${spec.name}`, all, { parent: this }).machine;
         };
 
-        // Make `load-balancer` depend on the HAProxy and keepalived resources of `load-balancer-2`. Pulumi then
-        // replaces `load-balancer` only when `load-balancer-2` is ready to serve the API.
+        // With two load balancers, make the first wait until HAProxy and keepalived are set up on the second. The
+        // second can then serve the API while Pulumi replaces the first.
         const [afterSecond, resolve] = pulumi.deferredOutput<pulumi.Resource[]>();
         this.whenBalancing = (balancers) => {
             resolve(pulumi.output([...dependsOn, ...balancers.slice(1), ...this.movingEndpoint.slice(1)]));
@@ -186,8 +186,8 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
         }
         const way = args.sshPort === undefined ? {} : { proxy: this.admin.connection };
         this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
-        // Nodes are drained by running kubectl on the first load balancer (`this.admin`). Make them depend on that
-        // machine, so that Pulumi does not replace it during a drain.
+        // Make the nodes wait for the first load balancer (`this.admin`), which runs `kubectl drain`. Otherwise an
+        // update that replaces all machines could delete the load balancer in the middle of a drain.
         this.machines = args.nodes.map((node) =>
             machine(node, { way, dependsOn: [...dependsOn, this.admin.resource] }),
         );
@@ -200,8 +200,8 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
 }
 
 /**
- * Returns the machine arguments that publish the first load balancer's ports on 127.0.0.1. If `sshPort` is set, sshd is
- * published too, and Pulumi connects to the machine through that port.
+ * Returns the Docker port mappings from 127.0.0.1 to the first load balancer's container. If `sshPort` is set, Pulumi's
+ * SSH connection also uses a mapped port.
  */
 function publishedPorts({ apiPort, sshPort: port, webPorts }: LocalPlatformArgs): Partial<LocalMachineArgs> {
     const web =

@@ -37,7 +37,7 @@ function pairRules({ localLoadBalancers: count, localSshPort }: ClusterConfig): 
     }
     return count === 2 && localSshPort !== undefined
         ? [
-              `localLoadBalancers: a second load balancer adds no redundancy when localSshPort is set, because all SSH then goes through ${loadBalancer}; use 1`,
+              `localLoadBalancers: 2 cannot be combined with localSshPort, which sends all SSH through one load balancer; set localLoadBalancers to 1`,
           ]
         : [];
 }
@@ -59,7 +59,10 @@ function webPortRules(config: ClusterConfig): string[] {
     });
 }
 
-/** Checks that `loadBalancerAddresses` are within `localSubnet` and higher than the last worker's IP address. */
+/**
+ * Checks that the IP ranges for LoadBalancer Services lie within `localSubnet`, and do not overlap the addresses of
+ * machines or gateways.
+ */
 function serviceAddressRules(config: ClusterConfig): string[] {
     const { localSubnet, loadBalancerAddresses = [] } = config;
     if (loadBalancerAddresses.length === 0) {
@@ -96,7 +99,7 @@ function sizeRules(config: ClusterConfig): string[] {
         ...(inPools.length > localPoolLimit
             ? [
                   `localSubnet: ${localSubnet} has addresses for ${localPoolLimit} nodes in workerPools, ` +
-                      `but the cluster has ${inPools.length}; shrink workerPools and increase workerNodes instead`,
+                      `but the cluster has ${inPools.length}; move some to workerNodes, which has a separate address range`,
               ]
             : []),
     ];

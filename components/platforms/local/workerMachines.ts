@@ -24,7 +24,7 @@ export class WorkerMachines extends pulumi.ComponentResource {
         private readonly args: WorkerMachinesArgs,
         opts: pulumi.ComponentResourceOptions,
     ) {
-        // Never change this type. It is part of the containers' URNs, so a change would delete every container.
+        // Never change this Pulumi type token. It is part of the containers' URNs, so a change would delete them all.
         super("kubeadm:platforms:LocalMachine", name, {}, opts);
         this.server = new StepServer(args.login.publicKeyOpenssh);
         this.registerOutputs();

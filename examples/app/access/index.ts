@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 
 type Outputs = Readonly<Record<string, unknown>>;
 
-/** Re-exports only those outputs of the cluster's stack that an app needs, under the same output names. */
+/** Re-exports a few outputs of the cluster's stack, so that an app can read them without the admin credentials. */
 export = async (): Promise<Outputs> => {
     const config = new pulumi.Config();
     const [cluster, entry] = [config.require("cluster"), config.require("entry")];
@@ -13,7 +13,7 @@ export = async (): Promise<Outputs> => {
     const kubeconfig: unknown = pulumi.runtime.unwrapRpcSecret(fieldsOf(kubeconfigs)[entry]);
     if (typeof kubeconfig !== "string") {
         throw new pulumi.RunError(
-            `cannot read the kubeconfig ${entry} of stack ${cluster}; add it to the "kubeconfigs" key of that stack and update the stack, or check that you can decrypt its secrets`,
+            `cannot read the kubeconfig ${entry} from stack ${cluster}; check that the stack was deployed with ${entry} in the config key "kubeconfigs", and that you can decrypt the stack's secrets`,
         );
     }
     return { kubeconfig: pulumi.secret(kubeconfig), controlPlaneEndpoint, nodes, apps };

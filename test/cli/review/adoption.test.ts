@@ -31,7 +31,7 @@ describe("the review of an adoption", () => {
 
         assert.deepEqual(
             happenings({ steps, diagnostics: [{ message, severity: "info" }] }).map(({ what }) => what),
-            ["is converted", "flannel is adopted by this stack, and installed or updated if needed"],
+            ["is converted", "flannel is installed, or taken over and updated if it already exists"],
         );
     });
 });

@@ -63,7 +63,7 @@ describe("an update that was reviewed", () => {
             title: "differs if it sends different secrets",
             now: { checksums: { "control-plane-1-settle": "2" } },
             expected: [
-                "~ control-plane-1: same Pulumi operations, but with a different secret, input or program version",
+                "~ control-plane-1: same operations as in the saved review, but a secret or another input differs",
             ],
         },
     ];

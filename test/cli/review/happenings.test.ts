@@ -5,7 +5,7 @@ const node = "urn:pulumi:dev::pulumi-kubeadm::kubeadm:index:Node::worker-1";
 
 describe("the review text for a step that runs again", () => {
     for (const [step, what] of [
-        ["membership", "its labels and taints are set"],
+        ["membership", "the configured labels and taints are applied"],
         ["sysctls", "its kernel parameters are reapplied without a restart"],
         ["drain", "drain runs again"],
     ] as const) {

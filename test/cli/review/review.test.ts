@@ -92,7 +92,7 @@ const cases: readonly { title: string; preview: Preview; only?: string; expected
             "2. the cluster: network-policies is removed",
             "NetworkPolicies are not enforced",
             "3. control-plane-3: ",
-            "the API may pause",
+            "the Kubernetes API may stop responding",
             "data lost: any etcd snapshots",
         ],
     },

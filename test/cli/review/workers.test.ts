@@ -61,7 +61,7 @@ const cases: readonly (readonly [string, readonly Step[], readonly string[]])[] 
     [
         "a new worker, which joins before another one changes",
         [command("create", "gpu-3-admit"), rollout("machine=a node=b gpu-1\nmachine=a node=a gpu-2 gpu-3\n")],
-        ["gpu-3: joins the cluster", "gpu-1: its labels and taints are set"],
+        ["gpu-3: joins the cluster", "gpu-1: the configured labels and taints are applied"],
     ],
     [
         "a retried join",
@@ -86,7 +86,7 @@ const cases: readonly (readonly [string, readonly Step[], readonly string[]])[] 
     [
         "new revisions",
         [rollout("machine=b node=a gpu-1\nmachine=a node=b gpu-2\n")],
-        [`gpu-1: ${reconciled}`, "gpu-2: its labels and taints are set"],
+        [`gpu-1: ${reconciled}`, "gpu-2: the configured labels and taints are applied"],
     ],
     ["unknown revisions", [rollout(pulumi.runtime.unknownValue)], [`gpu-1, gpu-2: ${reconciled}`]],
     [
@@ -97,7 +97,7 @@ const cases: readonly (readonly [string, readonly Step[], readonly string[]])[] 
     [
         "an unfinished rollout",
         [rollout(current)],
-        ["gpu-1, gpu-2: an interrupted rolling update resumes and reconfigures the node if needed"],
+        ["gpu-1, gpu-2: its pool's interrupted update resumes, and the node is reconfigured if needed"],
     ],
     [
         "a shared document",

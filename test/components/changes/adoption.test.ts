@@ -41,7 +41,7 @@ describe("adoptionFacts", () => {
 
 describe("adoptionProblems", () => {
     for (const [title, before, hasClaims, problems] of [
-        ["an empty stack", undefined, false, [undefined, undefined, /has no cluster yet/]],
+        ["an empty stack", undefined, false, [undefined, undefined, /needs an earlier update/]],
         ["an interrupted creation", undefined, true, [undefined, /nothing to adopt/, /nothing to adopt/]],
         ["a created cluster", created, true, [undefined, /nothing to adopt/, /nothing to adopt/]],
         ["an observed cluster", observed, false, [/key is missing/, undefined, undefined]],

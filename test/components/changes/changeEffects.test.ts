@@ -342,8 +342,8 @@ describe("the effect of a change is", () => {
         const after = { ...before, generations: { "control-plane-1": 1, "worker-2": 1 } };
 
         assert.deepEqual(effectLines(before, after), [
-            `control-plane-1: another machine joins first, then the old node is removed, ${inTurn} (replace)`,
-            "worker-2: another machine joins first, then the old node is drained and removed (replace)",
+            `control-plane-1: the new machine joins first, then the old node is removed, ${inTurn} (replace)`,
+            "worker-2: the new machine joins first, then the old node is drained and removed (replace)",
         ]);
     });
 
@@ -444,7 +444,7 @@ describe("the effect of a change is", () => {
         const having = { ...without, virtualAddress: "10.0.0.10" };
 
         assert.deepEqual(effectLines(without, having), [
-            "load-balancer, load-balancer-2: keepalived provides failover for the virtual IP 10.0.0.10 (virtualAddress)",
+            "load-balancer, load-balancer-2: keepalived is set up to share the virtual IP 10.0.0.10 (virtualAddress)",
         ]);
         assert.deepEqual(effectLines(having, without), [
             "load-balancer, load-balancer-2: the virtual IP 10.0.0.10 is removed (virtualAddress)",

@@ -51,7 +51,7 @@ describe("data loss is a warning in the preview, and irreversible in the review"
         ["a node that moves to another host", hosts, moved, /^emptyDir.* left behind/],
         ["a restore", {}, restored, /after the snapshot, any etcd snapshots.*, local PersistentVolumes/],
         ["a restore on hosts", hosts, restored, /after the snapshot.* stay on the machine$/],
-        ["a restore on another host", hosts, { ...restored, ...moved }, /the volumes of worker-2 are left behind/],
+        ["a restore on another host", hosts, { ...restored, ...moved }, /local volumes of worker-2 are left behind/],
     ];
     for (const [title, from, to, expected] of table) {
         it(`for ${title}`, async () => {
@@ -88,7 +88,7 @@ describe("the review", () => {
     }
 
     for (const [count, from, expected] of [
-        [3, {}, /may pause/],
+        [3, {}, /may stop responding/],
         [1, single, /is unavailable during this step/],
     ] as const) {
         it(`reports the impact on clients when 1 of ${count} control planes renews its certificates`, async () => {

@@ -23,7 +23,7 @@ describe("a change of the Secrets encryption key", () => {
             "cannot disable encryption by turning hardened off",
             { hardened: true },
             {},
-            /set encryptionKeyVersion to 1 or more, even with hardened: false$/,
+            /set encryptionKeyVersion to 1 or more \(the default is 1 with hardened: true, otherwise 0\)$/,
         ],
         ["cannot replace the user's keys", ownKeys, { hardened: true }, /keys of your encryption-provider-config/],
         [

@@ -18,7 +18,7 @@ describe("changed kubelet flags", () => {
 
         assert.equal(
             effectLines(factsOf({}), after).at(-1),
-            "worker-2: changing node-labels takes effect only when the machine is replaced (kubeletExtraArgs)",
+            "worker-2: changing node-labels has no effect until you replace the machine (kubeletExtraArgs)",
         );
     });
 
@@ -67,8 +67,8 @@ describe("a node name", () => {
     });
 
     const refused: [Record<string, unknown>, RegExp][] = [
-        [named("a_b"), /is not a node name/],
-        [named(`${"a".repeat(60)}.test`), /is not a node name/],
+        [named("a_b"), /is not a valid node name/],
+        [named(`${"a".repeat(60)}.test`), /is not a valid node name/],
         [named("worker-1"), /is already used by machine worker-1/],
         [named("load-balancer"), /is already used by machine load-balancer/],
         [{ nodes: { "worker-1": { name: "a" }, "worker-2": { name: "A" } } }, /is already used by machine worker-1/],

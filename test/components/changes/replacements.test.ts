@@ -254,8 +254,8 @@ describe("replacing a node's machine", () => {
             from: { ...cluster(3), machines: { "worker-1": "10.0.0.21 key", "worker-2": "10.0.0.22 key" } },
             to: { ...cluster(3), ...restored, machines: { "worker-1": "10.0.0.22 key" } },
             expected: [
-                "hosts: worker-1 cannot take over the machine of worker-2 until that machine has been reset; " +
-                    "give worker-2 another machine or remove it, then give its old machine to worker-1 in a second update",
+                "hosts: worker-1 cannot take over the machine of worker-2 until an update has reset it; " +
+                    "first run an update that removes or moves worker-2, then assign the freed machine to worker-1",
             ],
         },
         {
@@ -263,8 +263,8 @@ describe("replacing a node's machine", () => {
             from: { ...cluster(3), machines: { "worker-1": "10.0.0.21 key", "worker-2": "10.0.0.22 key" } },
             to: { ...cluster(3), machines: { "worker-1": "10.0.0.22 key", "worker-3": "10.0.0.23 key" } },
             expected: [
-                "hosts: worker-1 cannot take over the machine of worker-2 until that machine has been reset; " +
-                    "give worker-2 another machine or remove it, then give its old machine to worker-1 in a second update",
+                "hosts: worker-1 cannot take over the machine of worker-2 until an update has reset it; " +
+                    "first run an update that removes or moves worker-2, then assign the freed machine to worker-1",
             ],
         },
         {
@@ -297,7 +297,7 @@ describe("replacing a node's machine", () => {
             to: { ...cluster(3, {}, "1.37.1"), replace: ["worker-1"], machines: { "worker-1": "10.0.0.22 key" } },
             expected: [
                 "hosts: an upgrade and node replacements (worker-1) cannot be combined in one update; " +
-                    'upgrade first, then replace the nodes; if a machine was lost during this upgrade, also add its name to the "replace" list',
+                    'upgrade first, then replace the nodes; to replace a lost machine during the upgrade anyway, change its "hosts" entry and add its name to the "replace" list',
             ],
         },
         {
@@ -318,7 +318,7 @@ describe("replacing a node's machine", () => {
             to: { ...cluster(3, {}, "1.37.1"), machines: { "worker-1": "10.0.0.22 key" } },
             expected: [
                 "hosts: an upgrade and node replacements (worker-1) cannot be combined in one update; " +
-                    'upgrade first, then replace the nodes; if a machine was lost during this upgrade, also add its name to the "replace" list',
+                    'upgrade first, then replace the nodes; to replace a lost machine during the upgrade anyway, change its "hosts" entry and add its name to the "replace" list',
             ],
         },
         {

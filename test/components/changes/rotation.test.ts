@@ -36,7 +36,7 @@ describe("rotationRules", () => {
         ["a first rotation", [facts, trust, undefined]],
         ["a skipped phase", [facts, sign, undefined], /use no rotation or \{version: 2, phase: trust\}$/],
         ["a new cluster", [undefined, trust, undefined], /not been created/],
-        ["a lost record", [finish, facts, undefined], /lacks the record/],
+        ["a lost record", [finish, facts, undefined], /lacks the resource that records the rotation/],
         ["autoscaling", [facts, { ...trust, autoscalingPools: ["spot"] }, undefined], /pools \(spot\)/],
         ["an upgrade", [facts, { ...trust, kubernetesVersion: "1.99.0" }, undefined], /with an upgrade/],
         ["a removal", [facts, { ...trust, workerNodes: ["worker-1"] }, undefined], /machines \(worker-2\)/],
@@ -61,11 +61,11 @@ describe("rotationRules", () => {
 
 describe("rotationEffects", () => {
     for (const [from, to, text, irreversible] of [
-        ["1 finish", "2 trust", /^the old keys sign/, false],
-        ["2 trust", "2 sign", /^the new keys sign/, false],
+        ["1 finish", "2 trust", /^in the trust phase, .* the old keys sign/, false],
+        ["2 trust", "2 sign", /^in the sign phase, .* the new keys sign/, false],
         ["2 sign", "2 finish", /old keys are rejected/, true],
         ["2 trust", "1 finish", /new keys are deleted/, false],
-        ["2 trust", "2 trust", /^the old keys sign/, false],
+        ["2 trust", "2 trust", /^in the trust phase, .* the old keys sign/, false],
     ] as const) {
         it(`describes the update from ${from} to ${to} once`, () => {
             const last = rotationEffects(at(from, 3), at(to)).at(-1) ?? assert.fail();

@@ -17,9 +17,9 @@ describe("ownershipProblems", () => {
         ["accepts its own record", own, /^$/],
         ["accepts a cluster without a record", undefined, /^$/],
         ["accepts a record that an interrupted update left behind", { ...own, serial: "8", digest: "c" }, /^$/],
-        ["refuses a later serial", { ...own, serial: "10" }, /serial .* is 9, but the cluster has 10/],
+        ["refuses a later serial", { ...own, serial: "10" }, /serial .* is 9, but the cluster has recorded serial 10/],
         ["refuses a fork", { ...own, digest: "e" }, /another copy of this Pulumi state/],
-        ["refuses another stack", { ...own, "stack-id": "b" }, /belongs to stack id b, not to a/],
+        ["refuses another stack", { ...own, "stack-id": "b" }, /has stack-id b, but this stack's ID is a/],
         ["refuses another key", { ...own, "etcd-key": "l" }, /its original etcd-key/],
     ] as const) {
         it(title, () => {

@@ -215,17 +215,21 @@ describe("a change is refused when", () => {
             title: "tokens of running pods would have the wrong issuer",
             to: clusterOf({ apiServerExtraArgs: '{"service-account-issuer": "https://new"}' }),
             expected:
-                "apiServerExtraArgs: service-account-issuer: the service account tokens of running pods were issued by " +
-                "https://kubernetes.default.svc.cluster.local, and would be rejected; " +
-                "set the flag to [https://new, https://kubernetes.default.svc.cluster.local], and remove the old values after a day, when the tokens have been refreshed",
+                "apiServerExtraArgs: service-account-issuer: this change would invalidate the service account tokens of " +
+                "running pods, which were issued by https://kubernetes.default.svc.cluster.local; " +
+                "list the new values before the old ones: " +
+                "[https://new, https://kubernetes.default.svc.cluster.local]; " +
+                "remove the old values after a day, when the tokens have been refreshed",
         },
         {
             title: "tokens of running pods would have the wrong audience",
             to: clusterOf({ apiServerExtraArgs: '{"api-audiences": "sts.amazonaws.com"}' }),
             expected:
-                "apiServerExtraArgs: api-audiences: the service account tokens of running pods were issued for " +
-                "https://kubernetes.default.svc.cluster.local, and would be rejected; " +
-                "set the flag to [sts.amazonaws.com, https://kubernetes.default.svc.cluster.local], and remove the old values after a day, when the tokens have been refreshed",
+                "apiServerExtraArgs: api-audiences: this change would invalidate the service account tokens of " +
+                "running pods, which were issued for https://kubernetes.default.svc.cluster.local; " +
+                "list the new values before the old ones: " +
+                "[sts.amazonaws.com, https://kubernetes.default.svc.cluster.local]; " +
+                "remove the old values after a day, when the tokens have been refreshed",
         },
         {
             title: "stacked etcd becomes external",
@@ -325,8 +329,8 @@ describe("a change is refused when", () => {
         for (const after of [other, none]) {
             assert.deepEqual(validateUpdate(audited, after), []);
             assert.deepEqual(validateUpdate(audited, { ...after, ...replacing }), [
-                "apiServerExtraArgs: a flag that refers to a file (/etc/kubernetes/files/a.yaml) cannot be changed or removed in an update that adds control " +
-                    "planes (control-plane-1), because new control planes start with the old flags; split this into two updates",
+                "apiServerExtraArgs: this update stops using /etc/kubernetes/files/a.yaml, which new control planes " +
+                    "(control-plane-1) still need because they join with the cluster's old flags; split this into two updates",
             ]);
         }
         assert.deepEqual(validateUpdate(none, { ...audited, ...replacing }), []);
@@ -362,7 +366,7 @@ describe("a change is refused when", () => {
     });
 
     const unreadable =
-        "facts: this version of the program cannot read the cluster description stored in the stack; " +
+        'this version of pulumi-kubeadm cannot read the output "facts", which describes the deployed cluster; ' +
         "use the version that made the last update, or a newer one";
 
     it("the facts have a newer format", () => {
@@ -431,8 +435,9 @@ describe("a virtual address for an existing cluster", () => {
     it("is refused if it changes the endpoint, and the error lists the alternatives", () => {
         assert.deepEqual(validateUpdate(onHosts(single), onHosts(machines, { virtualAddress: "10.0.0.100" })), [
             "controlPlaneEndpoint: 10.0.0.1:6443 cannot become 10.0.0.100:6443, because this key sets a value that is written into every node and kubeconfig; " +
-                "if the endpoint is an IP address, set virtualAddress to that IP and give the machine that now holds it a different address; " +
-                'if the endpoint is a DNS name, keep the name and point it at virtualAddress (docs/hosts.md, "An address that moves")',
+                "if the current endpoint is a machine's IP, give that machine a new IP, " +
+                "then set virtualAddress to the old IP; " +
+                'if it is a DNS name, keep the name and point it at virtualAddress (docs/hosts.md, "An address that moves")',
         ]);
     });
 

@@ -60,7 +60,7 @@ describe("StepServer", () => {
 
         await runCommand(`exec ${command}`, kill.signal);
 
-        assert.match(await reason, /Pulumi canceled the step/);
+        assert.match(await reason, /Pulumi canceled the operation on this resource/);
     });
 
     it("has the same command with another TMPDIR, even one too long for a socket", async () => {

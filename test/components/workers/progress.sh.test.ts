@@ -34,6 +34,6 @@ describe("withProgress", () => {
             signal.throwIfAborted();
         });
 
-        await assert.rejects(result, /lost the SSH connection that holds the rollout's lock/);
+        await assert.rejects(result, /pool gpu stopped, because it lost an SSH connection and with it the lock/);
     });
 });

@@ -56,7 +56,7 @@ describe("controlPlaneFiles", () => {
         assert.deepEqual(problemsOf({ controlPlaneFiles: files, apiServerExtraArgs: flag }), []);
         assert.deepEqual(problemsOf({ controlPlaneFiles: files, apiServerExtraArgs: other }), [
             "apiServerExtraArgs: audit-policy-file: kube-apiserver cannot access the host path /etc/kubernetes/files/audit.yml, which is not mounted; " +
-                "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
+                "add the file to controlPlaneFiles and use /etc/kubernetes/files/NAME, or mount the file's folder with extraVolumes.apiServer",
         ]);
     });
 

@@ -59,9 +59,9 @@ describe("extra flags", () => {
             },
             expected: [
                 "apiServerExtraArgs: audit-policy-file: kube-apiserver cannot access the host path /etc/kubernetes/audit.yaml, " +
-                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
+                    "which is not mounted; add the file to controlPlaneFiles and use /etc/kubernetes/files/NAME, or mount the file's folder with extraVolumes.apiServer",
                 "schedulerExtraArgs: config: kube-scheduler cannot access the host path /etc/kubernetes/pki/scheduler.yaml, " +
-                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.scheduler",
+                    "which is not mounted; add the file to controlPlaneFiles and use /etc/kubernetes/files/NAME, or mount the file's folder with extraVolumes.scheduler",
             ],
         },
         {
@@ -86,13 +86,13 @@ describe("extra flags", () => {
             },
             expected: [
                 "apiServerExtraArgs: tls-sni-cert-key: kube-apiserver cannot access the host path /srv/b.key, which is not mounted; " +
-                    "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
+                    "add the file to controlPlaneFiles and use /etc/kubernetes/files/NAME, or mount the file's folder with extraVolumes.apiServer",
                 "apiServerExtraArgs: token-auth-file: kube-apiserver cannot access the host path /etc/kubernetes/tokens.csv, which is not mounted; " +
-                    "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
+                    "add the file to controlPlaneFiles and use /etc/kubernetes/files/NAME, or mount the file's folder with extraVolumes.apiServer",
                 "controllerManagerExtraArgs: tls-private-key-file: kube-controller-manager cannot access the host path /srv/manager.key, " +
-                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.controllerManager",
+                    "which is not mounted; add the file to controlPlaneFiles and use /etc/kubernetes/files/NAME, or mount the file's folder with extraVolumes.controllerManager",
                 "schedulerExtraArgs: client-ca-file: kube-scheduler cannot access the host path /etc/kubernetes/pki/ca.crt, which is not mounted; " +
-                    "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.scheduler",
+                    "add the file to controlPlaneFiles and use /etc/kubernetes/files/NAME, or mount the file's folder with extraVolumes.scheduler",
                 "etcdExtraArgs: auth-token: etcd cannot access the host path /srv/a.key, which is not mounted; " +
                     "put the file on each control plane, under /etc/kubernetes/pki/etcd",
             ],
@@ -120,7 +120,7 @@ describe("extra flags", () => {
             given: { apiServerExtraArgs: { "encryption-provider-config": "/etc/kubernetes/pki/../encryption.yaml" } },
             expected: [
                 "apiServerExtraArgs: encryption-provider-config: kube-apiserver cannot access the host path /etc/kubernetes/encryption.yaml, " +
-                    "which is not mounted; add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
+                    "which is not mounted; add the file to controlPlaneFiles and use /etc/kubernetes/files/NAME, or mount the file's folder with extraVolumes.apiServer",
             ],
         },
         {
@@ -135,8 +135,8 @@ describe("extra flags", () => {
             title: "authorization-mode lacks Node",
             given: { apiServerExtraArgs: { "authorization-mode": "RBAC,Webhook" } },
             expected: [
-                'apiServerExtraArgs: authorization-mode: "RBAC,Webhook" lacks Node or RBAC, ' +
-                    "which nodes and the cluster's own components need; write Node,RBAC,Webhook",
+                'apiServerExtraArgs: authorization-mode: "RBAC,Webhook" must include both the Node and RBAC modes, ' +
+                    "which the cluster needs; write Node,RBAC,Webhook",
             ],
         },
         {
@@ -155,7 +155,7 @@ describe("extra flags", () => {
             expected: [
                 "apiServerExtraArgs: cloud-provider was removed in Kubernetes 1.33; run a cloud controller manager instead",
                 "etcdExtraArgs: experimental-compaction-batch-limit was removed in Kubernetes 1.37; " +
-                    "drop the experimental- prefix, or use the feature-gates flag instead",
+                    "drop the experimental- prefix; if the option became a feature gate, set it in feature-gates instead",
             ],
         },
         {
@@ -215,7 +215,7 @@ describe("extra flags", () => {
             given: { controllerManagerExtraArgs: { "concurrent-service-syncs": "1" } },
             expected: [
                 "controllerManagerExtraArgs: concurrent-service-syncs was removed in Kubernetes 1.37; " +
-                    "the cloud controller manager handles Services of type LoadBalancer",
+                    "leave it out, because the cloud controller manager now handles LoadBalancer Services",
             ],
         },
         {
@@ -286,14 +286,14 @@ describe("extra flags", () => {
                 etcdExtraArgs: { "listen-metrics-urls": "http://10.0.0.5:2381", "enable-grpc-gateway": false },
             },
             expected: [
-                "controllerManagerExtraArgs: secure-port must not change, as kubeadm's health probes use it; leave it out",
-                'controllerManagerExtraArgs: bind-address: "10.0.0.5" would make the health check fail on some control planes; ' +
+                "controllerManagerExtraArgs: secure-port must not change, because kubeadm's health probes use this port; leave it out",
+                'controllerManagerExtraArgs: bind-address: "10.0.0.5" would break the health check, which connects to 127.0.0.1; ' +
                     "use 127.0.0.1 or 0.0.0.0",
-                "schedulerExtraArgs: secure-port must not change, as kubeadm's health probes use it; leave it out",
-                'schedulerExtraArgs: bind-address: "localhost" would make the health check fail on some control planes; ' +
+                "schedulerExtraArgs: secure-port must not change, because kubeadm's health probes use this port; leave it out",
+                'schedulerExtraArgs: bind-address: "localhost" would break the health check, which connects to 127.0.0.1; ' +
                     "use 127.0.0.1 or 0.0.0.0",
-                'etcdExtraArgs: listen-metrics-urls: "http://10.0.0.5:2381" is not the URL that etcd health checks use; ' +
-                    "start the list with http://127.0.0.1:2381 or http://0.0.0.0:2381",
+                'etcdExtraArgs: listen-metrics-urls: "http://10.0.0.5:2381" would break etcd\'s health checks; ' +
+                    "make http://127.0.0.1:2381 or http://0.0.0.0:2381 the first URL",
                 "etcdExtraArgs: enable-grpc-gateway must stay true so `npm run status` can query etcd; leave it out",
             ],
         },

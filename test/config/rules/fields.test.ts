@@ -23,8 +23,8 @@ describe("fields of the kubelet and of kube-proxy", () => {
                 },
             },
             expected: [
-                "kubelet: serverTLSBootstrap makes kubelets wait for CSRs that no controller approves, " +
-                    "so logs and exec fail on every node; leave it out",
+                "kubelet: serverTLSBootstrap would break kubectl logs and kubectl exec, " +
+                    "because no controller approves the kubelets' serving certificates; leave it out",
                 "kubelet: registerNode must stay true, or nodes cannot join; leave it out",
                 "kubelet: port cannot change: firewall rules and health checks use the default port; leave it out",
                 "kubelet: healthzPort cannot change: kubeadm checks kubelet health on the default port; leave it out",
@@ -67,9 +67,10 @@ describe("fields of the kubelet and of kube-proxy", () => {
                 kubelet: { rotateCertificates: false, enableServer: true, authorization: { mode: "AlwaysAllow" } },
             },
             expected: [
-                "kubelet: rotateCertificates: with false, kubelet client certificates would expire after a year; leave it out to use true",
+                "kubelet: rotateCertificates: with false, kubelet client certificates would expire after a year; " +
+                    "remove the field, or set it to true",
                 'kubelet: authorization.mode: with "AlwaysAllow", any authenticated user could run commands in all pods; ' +
-                    'leave it out to use "Webhook"',
+                    'remove the field, or set it to "Webhook"',
             ],
         },
         {

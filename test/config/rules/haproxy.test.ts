@@ -34,7 +34,8 @@ describe("HAProxy settings", () => {
             title: "lines outside any section",
             given: { sections: "# metrics\nmode http\nfrontend metrics" },
             expected:
-                'haproxy: sections: "mode http" is outside any section; begin with a section header, for example frontend metrics',
+                'haproxy: sections: the first line, "mode http", is not a section header; ' +
+                'begin with a header such as "frontend metrics"',
         },
         {
             title: "a section name that the program uses",

@@ -37,7 +37,7 @@ describe("kubeletExtraArgs", () => {
         [{ "root-dir": "/data" }, /"\/data" differs from \/var\/lib\/kubelet/],
         [{ "register-node": ["true", "0"] }, /"0" differs from true/],
         [{ "node-ip": "10.0.0.1" }, /machine's address/],
-        [{ "provider-id": "example://1" }, /several nodes the same ID/],
+        [{ "provider-id": "example://1" }, /several nodes the same provider ID/],
     ];
     for (const [kubeletExtraArgs, expected] of refused) {
         it(`refuses ${JSON.stringify(kubeletExtraArgs)}`, () => {

@@ -21,7 +21,7 @@ describe("labels and taints", () => {
                 "controlPlaneLabels: label kubernetes.io/hostname",
                 "workerLabels: label kubernetes.io/os",
                 "workerLabels: label pulumi-kubeadm/pool",
-            ].map((label) => `${label}: is set automatically and used for scheduling; use another label key`),
+            ].map((label) => `${label}: is reserved for the kubelet or pulumi-kubeadm; use another label key`),
         },
         {
             title: "a label's value has a space",

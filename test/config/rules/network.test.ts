@@ -14,7 +14,8 @@ describe("the network", () => {
             title: "networkPolicies is enforced with cni: none",
             given: { cni: "none", networkPolicies: "enforced" },
             expected: [
-                'networkPolicies: enforced cannot be combined with "cni: none", which leaves NetworkPolicies to your own pod network; set "networkPolicies: none"',
+                'networkPolicies: "enforced" cannot be combined with "cni: none", ' +
+                    'which leaves NetworkPolicies to your own pod network; set "networkPolicies: none"',
             ],
         },
         {
@@ -45,14 +46,14 @@ describe("the network", () => {
             title: "the pod subnet has too few node CIDRs",
             given: { podSubnet: "10.244.0.0/22" },
             expected: [
-                "podSubnet: 10.244.0.0/22 has room for 4 nodes with a /24 each, but the cluster needs 5; use a /21 or a shorter prefix",
+                "podSubnet: 10.244.0.0/22 has room for 4 nodes with a /24 each, but the cluster needs 5; use a /21 or a larger subnet",
             ],
         },
         {
             title: "the pod subnet is smaller than one node CIDR",
             given: { podSubnet: "10.244.0.0/25" },
             expected: [
-                "podSubnet: 10.244.0.0/25 has room for 0 nodes with a /24 each, but the cluster needs 5; use a /21 or a shorter prefix",
+                "podSubnet: 10.244.0.0/25 has room for 0 nodes with a /24 each, but the cluster needs 5; use a /21 or a larger subnet",
             ],
         },
         {
@@ -63,7 +64,7 @@ describe("the network", () => {
             },
             expected: [
                 "podSubnet: 10.244.0.0/16 has room for 256 nodes with a /24 each, but the cluster needs 280, " +
-                    "55 of them only while nodes are being replaced; use a /15 or a shorter prefix",
+                    "including 55 spare for node replacements; use a /15 or a larger subnet",
             ],
         },
         {
@@ -71,7 +72,7 @@ describe("the network", () => {
             given: { ...aws, workerNodes: 252, replace: ["worker-1", "worker-2"] },
             expected: [
                 "podSubnet: 10.244.0.0/16 has room for 256 nodes with a /24 each, but the cluster needs 257, " +
-                    "2 of them only while nodes are being replaced; use a /15 or a shorter prefix",
+                    "including 2 spare for node replacements; use a /15 or a larger subnet",
             ],
         },
         {
@@ -81,7 +82,7 @@ describe("the network", () => {
                 controllerManagerExtraArgs: { "node-cidr-mask-size-ipv4": 20 },
             },
             expected: [
-                "podSubnet: 10.244.0.0/16 has room for 16 nodes with a /20 each, but the cluster needs 23; use a /15 or a shorter prefix",
+                "podSubnet: 10.244.0.0/16 has room for 16 nodes with a /20 each, but the cluster needs 23; use a /15 or a larger subnet",
             ],
         },
         {
@@ -91,7 +92,7 @@ describe("the network", () => {
                 controllerManagerExtraArgs: { "node-cidr-mask-size": ["26", "24"] },
             },
             expected: [
-                "podSubnet: 10.244.0.0/22 has room for 4 nodes with a /24 each, but the cluster needs 5; use a /21 or a shorter prefix",
+                "podSubnet: 10.244.0.0/22 has room for 4 nodes with a /24 each, but the cluster needs 5; use a /21 or a larger subnet",
             ],
         },
         {
@@ -142,8 +143,9 @@ describe("the network", () => {
                 controllerManagerExtraArgs: { "node-cidr-mask-size": 28 },
             },
             expected: [
-                "controllerManagerExtraArgs: node-cidr-mask-size: kubeadm's validation ignores this flag and assumes a /24 per node, " +
-                    "so it would reject podSubnet 10.244.0.0/25 as too small; use node-cidr-mask-size-ipv4",
+                "controllerManagerExtraArgs: node-cidr-mask-size: kubeadm's validation ignores this flag, " +
+                    "assumes a /24 per node, " +
+                    "and would reject podSubnet 10.244.0.0/25; use node-cidr-mask-size-ipv4, which kubeadm reads",
             ],
         },
         {
@@ -171,17 +173,17 @@ describe("the network", () => {
                 controllerManagerExtraArgs: { "node-cidr-mask-size": 25 },
                 serviceSubnet: "172.16.0.0/16",
             },
-            expected: ["podSubnet: 10.0.0.0/8 is too large; with a /25 per node, the shortest prefix allowed is /9"],
+            expected: ["podSubnet: 10.0.0.0/8 is too large for a /25 per node; use a /9 or a smaller subnet"],
         },
         {
             title: "the service subnet is too large",
             given: { serviceSubnet: "11.0.0.0/8" },
-            expected: ["serviceSubnet: 11.0.0.0/8 is too large; the shortest prefix allowed is /12"],
+            expected: ["serviceSubnet: 11.0.0.0/8 is too large; use a /12 or a smaller subnet"],
         },
         {
             title: "the service subnet is too small",
             given: { serviceSubnet: "10.96.0.0/29" },
-            expected: ["serviceSubnet: 10.96.0.0/29 is too small; use a /28 or a shorter prefix"],
+            expected: ["serviceSubnet: 10.96.0.0/29 is too small; use a /28 or a larger subnet"],
         },
         {
             title: "the machines' subnet is too small",

@@ -6,7 +6,7 @@ describe("the number of nodes and the name of the cluster", () => {
         {
             title: "there is no control plane",
             given: { controlPlaneNodes: 0 },
-            expected: ["controlPlaneNodes: 0 cannot keep quorum; use 1, 3, 5 or 7"],
+            expected: ["controlPlaneNodes: 0 is even, but etcd should have an odd count; use 1, 3, 5 or 7"],
         },
         {
             title: "there are too many control planes",

@@ -17,7 +17,7 @@ describe("patches", () => {
             given: { patches: { "etcd0.yaml": "# later" } },
             expected: [
                 "patches: etcd0.yaml is empty or not a map; provide a map of fields, " +
-                    "or for a JSON patch use a name like etcd+json.yaml",
+                    "or name the file like etcd+json.yaml if it is a JSON patch",
             ],
         },
         {
@@ -25,7 +25,7 @@ describe("patches", () => {
             given: { patches: { "etcd0+merge.yaml": "[{op: remove, path: /spec/priority}]" } },
             expected: [
                 "patches: etcd0+merge.yaml is empty or not a map; provide a map of fields, " +
-                    "or for a JSON patch use a name like etcd+json.yaml",
+                    "or name the file like etcd+json.yaml if it is a JSON patch",
             ],
         },
         ...["{}", "[]", "[{op: ad, path: /spec}]", "[{op: add}]", "[a]"].map((patch) => ({

@@ -6,7 +6,7 @@ describe("the keys of ingress", () => {
         [{ ingress: "none", traefik: { replicas: 1 } }, /has no effect/],
         [{ workerTaints: ["a=b:NoSchedule"] }, /needs a node without taints/],
         [{ traefik: { replicas: "3" } }, /use 1 to 2/],
-        [{ traefik: { flags: { "--entryPoints.web.address": ":81" } } }, /would cut Traefik off/],
+        [{ traefik: { flags: { "--entryPoints.web.address": ":81" } } }, /could break Traefik's ports/],
         [{ traefik: { maxConnections: 3001 } }, /maxconn 8002/],
         [{ haproxy: { sections: "listen web\n  bind *:80" } }, /is generated for Traefik/],
         [{ apiServerExtraArgs: { "service-node-port-range": "31000-32000" } }, /widen that range/],

@@ -51,7 +51,7 @@ describe("settings with which a component would not work", () => {
         [{ kubelet: { cpuManagerPolicy: "static" }, ...pool({}) }, "cpuManagerPolicy: static needs reserved CPU"],
         [{ kubelet: { shutdownGracePeriodCriticalPods: "30s" } }, "must not exceed shutdownGracePeriod"],
         [autoscalingPool({ shutdownGracePeriod: "10s" }), "and shutdownGracePeriodCriticalPods: 20s"],
-        [autoscalingPool({ shutdownGracePeriod: "0s" }), "set both to 0s in the pool"],
+        [autoscalingPool({ shutdownGracePeriod: "0s" }), 'set both to "0s" in the pool'],
         [autoscalingPool({ shutdownGracePeriodCriticalPods: "2m" }), "pools default to shutdownGracePeriod: 90s"],
         [autoscalingPool(byPriority), "mutually exclusive"],
         [{ ...autoscalingPool({}), kubelet: byPriority }, "batch: kubelet: shutdownGracePeriodByPodPriority and"],
@@ -69,7 +69,7 @@ describe("settings with which a component would not work", () => {
             },
             "violates the version skew policy",
         ],
-        [coredns("coredns:v1.14.6-1"), "but kubeadm does not know that tag"],
+        [coredns("coredns:v1.14.6-1"), "but kubeadm cannot migrate the Corefile from that CoreDNS version"],
         [{ ...coredns("coredns:1.14.6"), kubernetesVersion: "1.36.4" }, "use v1.14.2"],
         [{ mirror: "https://mirror.test/my files" }, "is not a base URL"],
     ];

@@ -114,7 +114,7 @@ describe("volumes and variables of static pods", () => {
 
     it("refuse an invalid variable name", () => {
         assert.deepEqual(problemsOf({ extraEnvs: { apiServer: { "A=B": "c" } } }), [
-            'extraEnvs: apiServer: "A=B" is not a valid variable name; for example HTTPS_PROXY',
+            'extraEnvs: apiServer: "A=B" is not a valid variable name; use one like HTTPS_PROXY',
         ]);
     });
 
@@ -142,7 +142,7 @@ describe("volumes and variables of static pods", () => {
         assert.deepEqual(problemsOf({ apiServerExtraArgs, extraVolumes: { apiServer: [slashed] } }), []);
         assert.deepEqual(problemsOf({ apiServerExtraArgs, extraVolumes: { scheduler: [audit] } }), [
             "apiServerExtraArgs: audit-policy-file: kube-apiserver cannot access the host path /etc/kubernetes/audit/policy.yaml, which is not mounted; " +
-                "add the file to controlPlaneFiles, which is mounted at /etc/kubernetes/files, or mount the file's folder with extraVolumes.apiServer",
+                "add the file to controlPlaneFiles and use /etc/kubernetes/files/NAME, or mount the file's folder with extraVolumes.apiServer",
         ]);
     });
 });

@@ -54,8 +54,7 @@ describe("sysctls", () => {
         {
             name: "vm.*",
             value: 0,
-            problem:
-                " can have a wildcard only in the network interface name; for example net.ipv4.conf.lxc*.rp_filter",
+            problem: " can have a wildcard only in the network interface name, as in net.ipv4.conf.lxc*.rp_filter",
         },
         { name: "kernel.hostname", value: "node", problem: " would give all nodes the same hostname; leave it out" },
         {

@@ -64,7 +64,7 @@ describe("a release", () => {
         {
             title: "a file in the tarball that git ignores",
             packed: [...whole, "base/key.pem"],
-            expected: "tarball: has untracked files: base/key.pem; commit or remove the files",
+            expected: "tarball: includes files not in git: base/key.pem; commit or remove them",
         },
     ]) {
         it(`is refused with ${title}`, () => {
@@ -80,7 +80,7 @@ describe("a release", () => {
         ["## Unreleased\n- Pools.", `"## Unreleased" has entries; rename it to ${wanted}`],
         [
             `## Unreleased\n- Zones.\n${section}`,
-            '"## Unreleased" has entries; move the entries to section 1.2.0, or raise the version',
+            '"## Unreleased" has entries; move them to section 1.2.0, or raise the version in package.json',
         ],
         ["## 1.2.0\n- Pools.", `"## 1.2.0" has no valid date; write ${wanted}`],
         ["## 1.2.0 - 2026-02-30\n- Pools.", `"## 1.2.0 - 2026-02-30" has no valid date; write ${wanted}`],

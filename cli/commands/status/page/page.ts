@@ -61,7 +61,7 @@ ${items.join("\n")}
 
 function tableCard(table: Table, more = ""): string {
     const { shown, healthy } = split(table);
-    const summary = `${healthy.length} more are ok`;
+    const summary = `${healthy.length} more rows are ok`;
     return `<section class="card">
 <h2>${escape(table.title)}</h2>
 ${shown.length === 0 ? "" : tableHtml(table.columns, shown)}

@@ -78,7 +78,7 @@ hmac() {
   } | sha256
 }
 
-# bytes_of HEXADECIMAL MASK: prints the raw bytes, each XORed with the mask.
+# bytes_of HEX MASK: decodes HEX and prints the bytes, each XORed with MASK. HMAC uses the mask to pad its key.
 bytes_of() {
   local at escape
   for ((at = 0; at < ${#1}; at += 2)); do

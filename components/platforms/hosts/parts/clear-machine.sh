@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Resets a machine that leaves the stack: removes everything that pulumi-kubeadm installed, and nothing else.
 
-# This directory has one marker file for each installed component. The marker is written before the installation starts.
+# This directory has one marker file per component to remove. Each marker is written before its component is installed,
+# so that a partial installation is removed too.
 readonly records=/usr/local/lib/pulumi-kubeadm
 # The ownership file, which marks the machine as in use. Its three lines are the cluster, machine id and node name.
 readonly machine_of=/var/lib/pulumi-kubeadm/machine-of
@@ -80,12 +81,12 @@ reset_node() {
   remove_iptables_chains iptables
   remove_iptables_chains ip6tables
   phase "removing Kubernetes' files"
-  # Remove only kubeadm's files. The user may keep files of their own in /etc/kubernetes, such as an audit policy.
+  # Do not remove all of /etc/kubernetes, because the user may keep files there, such as an audit policy.
   remove /etc/kubernetes/{manifests,pki,pulumi-kubeadm-encryption,tmp} /etc/kubernetes/{admin,super-admin,kubelet,bootstrap-kubelet,controller-manager,scheduler}.conf
   remove_state
   remove /var/lib/kubelet /var/log/pods /var/log/containers
-  # Delete /var/lib/etcd only on control planes and etcd members, recognized by their etcdutl marker file. On a worker,
-  # that directory would belong to other software.
+  # Delete /var/lib/etcd only on control planes and etcd machines, which are the machines with etcdutl installed. On a
+  # worker, that directory would belong to other software.
   ! has_record etcdutl || remove /var/lib/etcd
   remove_pod_network
   remove /etc/containerd/config.toml /etc/containerd/pulumi-kubeadm{,.new,.before} /var/lib/containerd /run/containerd

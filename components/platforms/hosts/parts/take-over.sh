@@ -12,16 +12,15 @@ take_over() {
     keep_originals "$state/before-adoption"
     touch "$state/unconverted" "$state/member"
   fi
-  # Adoption gives the machine a new id, so remove the Node annotation that holds the old one. Otherwise
-  # keeps-its-name.sh would conclude that the Node belongs to another machine, and would keep the kubelet from starting.
+  # Remove the Node annotation that identifies the machine, because this stack identifies the machine differently. With
+  # a stale annotation, the kubelet's ExecCondition would keep the kubelet from starting.
   if [[ -s /etc/kubernetes/kubelet.conf ]]; then
     clear_annotation "$(cat "$state/node-name" 2>/dev/null || echo "$NODE")"
   fi
-  # Make sure that the folder $records is not empty. Otherwise claim-machine.sh may consider the machine unused, and
-  # discard $machine_of, the file that says which cluster owns the machine.
+  # Mark the machine as adopted. Otherwise it would look like the leftover of an interrupted `pulumi up`, and be reset.
   install -D --mode 0644 /dev/null "$records/adopted"
-  # When clear-machine.sh resets the machine, it deletes only the CNI files that are newer than $machine_of. Backdate
-  # $machine_of so that this includes the adopted cluster's files: keep its modification time if it exists, or use 1970.
+  # Wiping the machine later removes only the CNI files that are newer than $machine_of. Backdate $machine_of, so that
+  # the adopted cluster's CNI files are removed too.
   [[ -z $owner ]] || since=$(stat --format @%Y "$machine_of")
   put_file "$machine_of.adopted" 0644 "$CLUSTER"$'\n'"$IDENTITY"$'\n'"$NODE"
   touch --date "$since" "$machine_of.adopted"

@@ -29,7 +29,7 @@ haproxy_is_configured() {
   local config=/etc/haproxy/haproxy.cfg
   [[ -e $config ]] || return 1
   if dpkg --status haproxy >/dev/null 2>&1; then
-    # `dpkg --verify` lists the files that differ from the package.
+    # Check whether haproxy.cfg was edited. `dpkg --verify` lists the files that differ from the package.
     [[ $(dpkg --verify haproxy || true) == *"$config"* ]]
   else
     systemctl is-active --quiet haproxy

@@ -121,7 +121,10 @@ describe("the plan of an adoption", () => {
         [["/etc/kubernetes/pki/ca.key", /.*/s, ""], /ca.key is missing/],
         [["/etc/kubernetes/pki/ca.crt", /.*/s, "$&$&"], /several certificates.*worker-1: \S+ differs/s],
         [["nodes", "10.0.0.3", "10.0.0.4"], /the Node beta.*worker-1: no Node/s],
-        [["nodes", '"beta"', '"beta","labels":{"node-role.kubernetes.io/control-plane":""}'], /worker-1: wrong role/],
+        [
+            ["nodes", '"beta"', '"beta","labels":{"node-role.kubernetes.io/control-plane":""}'],
+            /worker-1: this machine's name does not match its role/,
+        ],
         [["nodes", "containerd:", "cri-o:"], /runtime is cri-o/],
         [[etcd, "3.7.0", "3.7.9"], /etcd 3.7.9 is newer/],
         [[etcd, "/var/lib", "/srv"], /data directory/],

@@ -105,7 +105,7 @@ describe("pulumi-kubeadm backup", () => {
         assert.equal(run.status, 0);
         assert.match(
             run.stderr,
-            /\nno etcd member has a quorum; using the member with the latest revision\n[^]*\ncontrol-plane-1: taking/,
+            /\nno etcd member could take an up-to-date snapshot; trying the member with the latest revision\n[^]*\ncontrol-plane-1: taking/,
         );
         assert.equal(read(`.state/dev/backups/${manual}`), "what one member knew");
     });

@@ -20,7 +20,7 @@ describe("the report of the CIS benchmark", () => {
         assert.deepEqual(reportOf(checks, false).text.split("\n\n"), [
             "worker-1: 1 PASS, 1 FAIL, 0 WARN\nworker-2: 1 PASS, 1 FAIL, 0 WARN",
             "FAIL 4.1.9 Ensure it\n  on worker-1, worker-2\n  NOT EXPLAINED",
-            "cis-1.12: 1 failed, 1 of them unexpectedly",
+            "cis-1.12: 1 failed, 1 of them for no known reason",
         ]);
     });
 

@@ -87,7 +87,7 @@ describe("npm stop", () => {
         const run = stop();
 
         assert.equal(run.status, 1);
-        assert.match(run.stderr, /is in a backend that is not selected; run pulumi login or set PULUMI_BACKEND_URL/);
+        assert.match(run.stderr, /If the state is in another backend, run pulumi login or set PULUMI_BACKEND_URL/);
         assert.deepEqual(destroying(), []);
         assert.ok(existsSync(join(folder, ".state/dev/kubeconfig")));
     });
@@ -261,7 +261,7 @@ describe("npm stop", () => {
             const run = stop();
 
             assert.equal(run.status, 1);
-            assert.match(run.stderr, /load balancers for Service shop\/web, Ingress shop\/api, Gateway shop\/door; /);
+            assert.match(run.stderr, /left behind: Service shop\/web, Ingress shop\/api, Gateway shop\/door\. /);
             assert.deepEqual(destroying(), []);
             assert.ok(existsSync(join(folder, stackFile)));
         });

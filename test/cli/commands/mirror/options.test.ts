@@ -17,7 +17,7 @@ describe("the options of npm run mirror", () => {
     for (const [given, expected] of Object.entries({
         "--architecture=s390x": /"s390x" is neither amd64 nor arm64/,
         "--from=/nowhere": /\/nowhere has no SHA256SUMS/,
-        "--authfile=/nowhere": /there is no \/nowhere/,
+        "--authfile=/nowhere": /\/nowhere does not exist/,
         "--check --into=www": /--check only queries the mirrors and adds nothing/,
     })) {
         it(`refuse ${given}`, () => {

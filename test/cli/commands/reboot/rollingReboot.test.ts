@@ -94,7 +94,7 @@ describe("a rolling reboot", () => {
             "during an upgrade",
             ({ drained }: FakeCluster) => drained.set("worker-2", "1.37.1"),
             two,
-            /worker-2: is still drained, because a reboot or pulumi up/,
+            /worker-2: is still drained by an unfinished npm run reboot or pulumi up/,
         ],
     ] as const) {
         it(`touches nothing ${title}`, async () => {

@@ -77,7 +77,7 @@ COULD NOT BE CHECKED
 
 GOOD TO KNOW
   worker-1: cannot be checked for drift, because the machine has no saved file checksums
-      the checksums will be saved the next time npm start reconfigures this machine
+      no action is needed: drift checks begin once npm start has reconfigured this machine
 `,
         );
     });
@@ -87,8 +87,8 @@ GOOD TO KNOW
 
         const shown = textOf({ machines }, 3, 290);
 
-        assert.match(shown, /\nnodes\nNODE  HEALTH .*\n293 more are ok\n\n/);
-        assert.match(shown, /\nMACHINE    HEALTH .*\nworker-70  WRONG   1      3 +\/a\.crt\n294 more are ok\n\n/);
+        assert.match(shown, /\nnodes\nNODE  HEALTH .*\n293 more rows are ok\n\n/);
+        assert.match(shown, /\nMACHINE    HEALTH .*\nworker-70  WRONG   1      3 +\/a\.crt\n294 more rows are ok\n\n/);
     });
 });
 

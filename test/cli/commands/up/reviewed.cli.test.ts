@@ -49,7 +49,7 @@ describe("npm start -- --reviewed", () => {
         const run = start("--reviewed reviewed.json");
 
         assert.equal(run.status, 1);
-        assert.match(run.stderr, /^~ worker-3: same Pulumi operations, but with a different secret, /m);
+        assert.match(run.stderr, /^~ worker-3: same operations as in the saved review, but a secret or /m);
         assert.doesNotMatch(run.stdout + run.stderr + folder.read("reviewed.json"), /secret (one|two)/);
         assert.deepEqual(updates(), []);
     });
@@ -63,7 +63,7 @@ describe("npm start -- --reviewed", () => {
         assert.equal(run.status, 1);
         assert.match(
             run.stderr,
-            /^this update has the same errors as when the review was saved, and nothing was done:/m,
+            /^the preview still fails with the errors listed in the saved review, and nothing was done:/m,
         );
         assert.deepEqual(updates(), []);
     });

@@ -57,8 +57,8 @@ describe("npm start", () => {
             [
                 "the stack's secrets require a passphrase",
                 "unknown key workerNode; did you mean wor",
-                "controlPlaneNodes: 2 cannot keep quorum;",
-                "this is Docker Desktop, whose containers",
+                "controlPlaneNodes: 2 is even, but etcd s",
+                "this computer uses Docker Desktop, whose",
             ],
         );
         assert.deepEqual(changes(), []);

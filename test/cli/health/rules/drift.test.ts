@@ -18,7 +18,7 @@ describe("the health rule for drift", () => {
         {
             title: "notes a static pod that is not in the configuration",
             state: "unknown",
-            expected: `note, drift, worker-1: ${scheduler} is a static pod manifest that is not in the configuration`,
+            expected: `note, drift, worker-1: ${scheduler} is a static pod manifest that the stack does not manage`,
         },
     ];
     table.forEach(({ title, state, expected }) => {

@@ -92,7 +92,7 @@ describe("the health rule for etcd", () => {
         {
             title: "reports a member that is not in the configuration",
             machines: listing([...all, { ID: "255", name: "control-plane-9" }]),
-            expected: ["wrong, etcd, control-plane-9: is a member of etcd, but not in the configuration"],
+            expected: ["wrong, etcd, control-plane-9: is a member of etcd, but not in the stack configuration"],
         },
         {
             title: "reports a member that never started, by its hexadecimal id",

@@ -26,7 +26,7 @@ describe("the checks before an update", () => {
 
         await assert.rejects(
             check(),
-            /^Error: stack dev cannot be started, and nothing was changed:\n {2}the stack's secrets require a passphrase; .*\n {2}unknown key workerNode.*\n {2}controlPlaneNodes: 2 .*\n {2}this is Docker Desktop, .*$/,
+            /^Error: stack dev cannot be started, and nothing was changed:\n {2}the stack's secrets require a passphrase; .*\n {2}unknown key workerNode.*\n {2}controlPlaneNodes: 2 .*\n {2}this computer uses Docker Desktop, .*$/,
         );
     });
 

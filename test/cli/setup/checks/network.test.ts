@@ -40,7 +40,7 @@ describe("the network of local machines", () => {
             title: "gets a note if it shadows part of a larger route",
             routes: [{ device: "tun0", to: "172.16.0.0/12" }],
             expected:
-                "note localSubnet: while the cluster runs, 172.30.0.0/24 takes precedence over part of this computer's route to 172.16.0.0/12 on tun0",
+                "note localSubnet: 172.30.0.0/24 overlaps this computer's route to 172.16.0.0/12, so the overlapping addresses are unreachable through tun0 while the cluster runs",
         },
         {
             title: "is accepted if it overlaps no other network",

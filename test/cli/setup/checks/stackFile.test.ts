@@ -18,7 +18,7 @@ describe("a stack file, read without the engine", () => {
     it("reports all problems", () => {
         assert.deepEqual(readStackFile("dev", own(["workerNode: 3", "controlPlaneNodes: 2"])).problems, [
             "unknown key workerNode; did you mean workerNodes?",
-            "controlPlaneNodes: 2 cannot keep quorum; use 1, 3, 5 or 7",
+            "controlPlaneNodes: 2 is even, but etcd should have an odd count; use 1, 3, 5 or 7",
         ]);
     });
 
@@ -31,7 +31,7 @@ describe("a stack file, read without the engine", () => {
 
     it("reports a number that the engine would misread", () => {
         assert.deepEqual(readStackFile("dev", own(["workerLabels: { rack: 012 }"])).problems, [
-            'workerLabels: rack: YAML reads 012 as 10; write "012" in quotes, or 10',
+            'workerLabels: rack: YAML reads 012 as 10; write "012" in quotes, or write 10',
         ]);
     });
 

@@ -152,7 +152,7 @@ describe("operations on releases", () => {
     });
 
     for (const [title, existing, release, expected] of [
-        ["the user's object", web, manifest(settings, web), /someone else has installed Deployment shop\/web/],
+        ["the user's object", web, manifest(settings, web), /another tool or user has installed Deployment shop\/web/],
         [
             "the user's Helm release",
             objectNamed("Secret", "helm", { labels: { owner: "helm", name: "app" } }),

@@ -119,7 +119,7 @@ describe("the machines of a cluster on AWS", () => {
 
     it("are replaced when they switch to or from spot instances", () => {
         const others =
-            "worker-1, worker-2: another machine joins first, then the old node is drained and removed (awsMachines)";
+            "worker-1, worker-2: the new machine joins first, then the old node is drained and removed (awsMachines)";
         const [before, after] = [machines({}), machines({ worker: { spot: true } })];
 
         assert.deepEqual(effectLines(before, after), [others]);
@@ -176,7 +176,7 @@ describe("the disks of machines on AWS", () => {
         assert.deepEqual(effectLines(large, { ...larger, generations: { "batch-2": 1 } }), [
             "control-plane-1: the disk grows to 60 GiB, and its file system grows at the next boot (awsMachines)",
             "batch-1: the disk grows to 200 GiB, and its file system grows at the next boot (awsMachines)",
-            "batch-2: another machine joins first, then the old node is drained and removed (replace)",
+            "batch-2: the new machine joins first, then the old node is drained and removed (replace)",
         ]);
     });
 

@@ -228,7 +228,7 @@ describe("the IAM permission check", () => {
         ]);
         assert.equal(
             uncheckedPermissions(seen),
-            "permissions that depend on the IAM condition keys aws:RequestTag/team are not checked: ec2:RunInstances",
+            "could not check permissions that depend on the IAM condition keys aws:RequestTag/team; make sure that you may call ec2:RunInstances",
         );
     });
 
@@ -264,7 +264,7 @@ describe("the IAM permission check", () => {
         assert.equal(
             uncheckedPermissions(seen),
             "could not check IAM permissions: the IAM policy simulator is unreliable in this account: it denies ec2:DescribeAvailabilityZones, " +
-                "although arn:aws:iam::111122223333:role/deployer is allowed to call it",
+                "although arn:aws:iam::111122223333:role/deployer has that permission",
         );
     });
 

@@ -187,7 +187,8 @@ describe("AwsPools", () => {
     });
 
     const repair =
-        "to switch to the latest image, run npm start -- --replace '**::gpu-birth' (this replaces the pool's instances and deletes all data on their disks)";
+        "to pin the latest image instead, run npm start -- --replace '**::gpu-birth' " +
+        "(this replaces the pool's instances and deletes all data on their disks)";
     [
         {
             title: "warns about a withdrawn image",

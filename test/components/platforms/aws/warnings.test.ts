@@ -30,7 +30,7 @@ describe("the preview of platform aws", () => {
 
     it("only warns if the pod subnet of an existing cluster overlaps a secondary CIDR", async () => {
         assert.deepEqual(await warningsOf(existing, secondNetwork("associated"), true), [
-            "podSubnet: 10.244.0.0/16 overlaps 10.244.0.0/20 of vpc-1a; pods may be unable to reach machines in that range",
+            "podSubnet: 10.244.0.0/16 overlaps 10.244.0.0/20 of vpc-1a; pods may be unable to reach machines in the overlapping range",
         ]);
     });
 
@@ -55,8 +55,8 @@ describe("the preview of platform aws", () => {
         const workerPools = { batch: { autoscaling: { min: 0, max: 80 }, maxUnavailable: 14 } };
 
         assert.deepEqual(await warningsOf({ awsVpc: { cidr: "10.0.0.0/24" }, workerPools }), [
-            "awsVpc: cidr: 10.0.0.0/24 has 59 addresses per zone, but while machines are being replaced a zone " +
-                "may need 60; use fewer machines or, if the cluster does not exist yet, a larger CIDR",
+            "awsVpc: cidr: 10.0.0.0/24 has 59 addresses per zone, but replacing machines " +
+                "may need 60 in one zone; use fewer machines or, if the cluster does not exist yet, a larger CIDR",
         ]);
     });
 

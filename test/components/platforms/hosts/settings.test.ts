@@ -97,14 +97,14 @@ describe("the machines in `hosts`", () => {
             given: { hosts: hostsOf(["load-balancer", "control-plane-1", "wroker-1"]) },
             expected: [
                 `hosts: no machine is given for worker-1; add an entry such as worker-1: ${example}`,
-                'hosts: "wroker-1" is not a machine of this cluster; did you mean worker-1?',
+                'hosts: "wroker-1" is not an expected machine name; did you mean worker-1?',
             ],
         },
         {
             title: "a name does not follow the naming scheme",
             given: { hosts: hostsOf([...names, "master1"]) },
             expected: [
-                'hosts: "master1" is not a machine of this cluster; ' +
+                'hosts: "master1" is not an expected machine name; ' +
                     "rename the entry; valid names include load-balancer, control-plane-1 and worker-1",
             ],
         },
@@ -112,7 +112,8 @@ describe("the machines in `hosts`", () => {
             title: "there are more machines than the node counts allow",
             given: { hosts: hostsOf([...names, "worker-2"]) },
             expected: [
-                'hosts: "worker-2" is not a machine of this cluster; raise the node count of its pool, or remove the entry',
+                'hosts: "worker-2" is not an expected machine name; ' +
+                    "increase the pool's node count to include it, or remove the entry",
             ],
         },
         {
@@ -120,7 +121,8 @@ describe("the machines in `hosts`", () => {
             given: { hosts: hostsOf(["load-balancer", "control-plane-1", "worker-2"]) },
             expected: [
                 `hosts: no machine is given for worker-1; add an entry such as worker-1: ${example}`,
-                'hosts: "worker-2" is not a machine of this cluster; raise the node count of its pool, or remove the entry',
+                'hosts: "worker-2" is not an expected machine name; ' +
+                    "increase the pool's node count to include it, or remove the entry",
             ],
         },
         {
@@ -139,7 +141,7 @@ describe("the machines in `hosts`", () => {
             title: "an admin machine is listed without controlPlaneEndpoint",
             given: { hosts: hostsOf(["admin", "control-plane-1", "worker-1"]) },
             expected: [
-                'controlPlaneEndpoint: is missing, and "hosts" has no load-balancer entry; set this key to the address of your own load balancer (for example api.example.com:6443), or set virtualAddress',
+                'controlPlaneEndpoint: is missing, and "hosts" has no load-balancer entry; set controlPlaneEndpoint to the address of your own load balancer (for example api.example.com:6443), or set virtualAddress',
             ],
         },
         {

@@ -65,7 +65,8 @@ describe("virtualAddress", () => {
             given: { hosts: hostsOf(["load-balancer", ...controlPlanes]) },
             expected: [
                 'virtualAddress: failover is not possible with only one load-balancer; add load-balancer-2 to the "hosts" key, ' +
-                    "or rename load-balancer to admin (a machine that only runs kubectl), so that the control planes share the virtual IP",
+                    "or rename load-balancer to admin, " +
+                    "so that the control planes share the virtual IP instead",
             ],
         },
         {

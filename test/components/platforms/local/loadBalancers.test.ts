@@ -19,7 +19,7 @@ describe("load balancers of platform local", () => {
         [{ localLoadBalancers: 3 }, /^localLoadBalancers: 3 is not supported; use 1 or 2$/],
         [
             { ...pair, ...overPort },
-            /^localLoadBalancers: a second load balancer adds no redundancy when localSshPort is set/,
+            /^localLoadBalancers: 2 cannot be combined with localSshPort, which sends all SSH through one load balancer/,
         ],
         [{ localSshPort: 16443 }, /^localSshPort: 16443 is already used as localApiPort/],
         [{ localSshPort: 70000 }, /^localSshPort: 70000 /],
@@ -48,7 +48,7 @@ describe("load balancers of platform local", () => {
     it("report that the API address moves to a newly added load-balancer-2", () => {
         assert.match(
             effectLines(factsOf({}), factsOf(pair)).join("\n"),
-            /load-balancer-2: the API server's IP moves to this machine/,
+            /load-balancer-2: takes over the API server's IP from load-balancer as a virtual IP/,
         );
     });
 

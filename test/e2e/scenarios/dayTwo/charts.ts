@@ -99,7 +99,7 @@ describe("charts and manifests", () => {
             .succeeds();
         cluster.configure({ charts: chart({ claims: ["one"] }), manifests: manifest("mine") });
 
-        assert.match(await cluster.start().fails(), /someone else has installed Widget shop\/mine/);
+        assert.match(await cluster.start().fails(), /another tool or user has installed Widget shop\/mine/);
 
         assert.deepEqual(await names("widgets,pvc"), ["first", "mine", "one", "two"]);
     });

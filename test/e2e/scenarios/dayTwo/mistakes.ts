@@ -74,7 +74,7 @@ describe("a cluster with data, when its operator makes mistakes,", () => {
 
         assert.match(
             await cluster.start().fails(),
-            /this Pulumi state is outdated: its serial .* is 1, but the cluster has 2/,
+            /this Pulumi state is outdated: its serial .* is 1, but the cluster has recorded serial 2/,
         );
         await assert.rejects(npm("stop"), /this is an outdated copy of the state/);
 

@@ -158,7 +158,7 @@ describe("status and repair, on a component in another project", () => {
         const refused = await project.cli("repair", "--yes").finished;
         const output = await update(change);
 
-        assert.match(refused.output, /did not run pulumi up, because the update would also change/);
+        assert.match(refused.output, /it needs pulumi up, which would also apply pending changes to/);
         const overwritten = [...output.matchAll(/^ +warning: \S+ overwriting changes to \S+\/(\S+) /gm)].map(
             ([, name]) => name,
         );
