@@ -8,21 +8,26 @@ export function patchesOf(target: string, patches: ClusterConfig["patches"]): st
 
 /** The container paths at which a patch mounts volumes. */
 export function mountPathsIn(patch: string): string[] {
-    return collect(patch, /\/mountPath$/, (map) => map.get("mountPath"));
+    return collect(patch, /\/mountPath$/, (map) => map.get("mountPath")).filter(isString);
 }
 
 /** The images that a patch sets for the pod's main container. */
 export function imagesIn(patch: string, container: string): string[] {
     return collect(patch, /\/containers\/0\/image$/, (map) =>
         map.get("name") === container ? map.get("image") : undefined,
-    );
+    ).filter(isString);
+}
+
+/** The values that a patch assigns to a field. Removing the field counts as assigning null. */
+export function valuesIn(patch: string, field: string): unknown[] {
+    return collect(patch, new RegExp(`/${field}$`), (map) => (map.has(field) ? (map.get(field) ?? null) : undefined));
 }
 
 /**
- * Collects string values from a patch. For a merge patch, calls `pick` on each YAML map. For a JSON patch, takes the
+ * Collects values from a patch. For a merge patch, calls `pick` on each YAML map. For a JSON patch, takes the
  * value of each operation whose path matches `path`.
  */
-function collect(patch: string, path: RegExp, pick: (map: YAMLMap) => unknown): string[] {
+function collect(patch: string, path: RegExp, pick: (map: YAMLMap) => unknown): unknown[] {
     const found: unknown[] = [];
     for (const document of parseAllDocuments(patch)) {
         visit(document, {
@@ -33,9 +38,13 @@ function collect(patch: string, path: RegExp, pick: (map: YAMLMap) => unknown): 
         });
         visit(document, {
             Map: (_, map) => {
-                found.push(path.test(String(map.get("path"))) ? map.get("value") : pick(map));
+                found.push(path.test(String(map.get("path"))) ? (map.get("value") ?? null) : pick(map));
             },
         });
     }
-    return found.filter((value) => typeof value === "string");
+    return found.filter((value) => value !== undefined);
+}
+
+function isString(value: unknown): value is string {
+    return typeof value === "string";
 }
