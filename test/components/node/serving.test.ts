@@ -66,7 +66,11 @@ describe("areKubeletsVerifiable", () => {
     [
         { title: "with the program's certificates", config: {}, expected: true },
         { title: "with user-supplied certificates", config: { kubelet: own }, expected: false },
-        { title: "with serverTLSBootstrap off", config: { kubelet: { serverTLSBootstrap: false } }, expected: true },
+        {
+            title: "with serverTLSBootstrap off",
+            config: { patches: { "kubeletconfiguration.yaml": "serverTLSBootstrap: false" } },
+            expected: true,
+        },
         {
             title: "with user-supplied certificates in one pool",
             config: { workerPools: { gpu: { count: 1, kubelet: own } } },
