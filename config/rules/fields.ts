@@ -10,7 +10,7 @@ import { combinationProblems } from "./combinations";
 import { kubeletCombinations } from "./kubeletCombinations";
 import { kubeletChecks } from "./kubeletValues";
 import { kubeProxyChecks, kubeProxyCombinations } from "./kubeProxyValues";
-import { patchesOf } from "./patchContents";
+import { changesField, patchesOf } from "./patchContents";
 
 type Fields = Readonly<Record<string, Json>>;
 
@@ -70,7 +70,7 @@ const kubeProxy: Component = {
 /** Validates the cluster-wide and per-pool kubelet settings. Reports invalid fields and conflicts between fields. */
 export function kubeletRules(config: ClusterConfig): string[] {
     const version = config.kubernetesVersion;
-    const patches = patchesOf("kubeletconfiguration", config.patches).join("\n");
+    const patches = patchesOf("kubeletconfiguration", config.patches);
     const flags = kubeletFlagsOf(config);
     const combined = (layers: readonly Fields[]): string[] =>
         combinationProblems(
@@ -78,7 +78,7 @@ export function kubeletRules(config: ClusterConfig): string[] {
             layers,
             version,
             (field) =>
-                patches.includes(field) ||
+                patches.some((patch) => changesField(patch, field)) ||
                 isOverriddenByFlag(flags, field) ||
                 isInvalid(field, layers, kubelet, version),
         );

@@ -2,7 +2,7 @@ import type { ClusterConfig } from "../clusterConfig";
 import { commaSeparated, goInteger } from "../values/goSyntax";
 import type { ExtraArgs } from "../values/readers";
 import { among, type Checks, forAll, textThat } from "./checks";
-import { patchesOf } from "./patchContents";
+import { patchesOf, setsFlags } from "./patchContents";
 
 /** Maps an authorization mode to the API server flag that names its required configuration file. */
 const modeFiles = { ABAC: "authorization-policy-file", Webhook: "authorization-webhook-config-file" };
@@ -24,7 +24,7 @@ export function flagCombinationRules({
     kubernetesVersion,
 }: ClusterConfig): string[] {
     // If a kubeadm patch also sets flags, the final flags are unknown and cannot be checked.
-    if (patchesOf("kube-apiserver", patches).some((text) => /--[a-z]/.test(text))) {
+    if (patchesOf("kube-apiserver", patches).some(setsFlags)) {
         return [];
     }
     const disabled = valuesOf(flags, "disable-admission-plugins");

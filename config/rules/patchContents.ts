@@ -23,6 +23,16 @@ export function valuesIn(patch: string, field: string): unknown[] {
     return collect(patch, new RegExp(`/${field}$`), (map) => (map.has(field) ? (map.get(field) ?? null) : undefined));
 }
 
+/** Whether a patch sets or removes a top-level field, or anything below it. */
+export function changesField(patch: string, field: string): boolean {
+    return collect(patch, new RegExp(`^/${field}(/|$)`), (map) => (map.has(field) ? true : undefined)).length > 0;
+}
+
+/** Whether a value in a patch contains a command-line flag. Comments do not count. */
+export function setsFlags(patch: string): boolean {
+    return parseAllDocuments(patch).some((document) => /--[a-z]/.test(JSON.stringify(document.contents)));
+}
+
 /**
  * Collects values from a patch. For a merge patch, calls `pick` on each YAML map. For a JSON patch, takes the
  * value of each operation whose path matches `path`.

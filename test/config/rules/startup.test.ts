@@ -59,6 +59,19 @@ describe("settings with which a component would not work", () => {
             { apiServerExtraArgs: { "oidc-issuer-url": "https://id.test" } },
             "oidc-issuer-url requires you to also set oidc-client-id",
         ],
+        [
+            {
+                apiServerExtraArgs: { "oidc-issuer-url": "https://id.test" },
+                patches: { "kube-apiserver.yaml": "# Not --oidc-client-id.\nspec: {priority: 1} # nor --v" },
+            },
+            "oidc-issuer-url requires you to also set oidc-client-id",
+        ],
+        ...["maxPods: 50 # reservedSystemCPUs: '0'", "providerID: reservedSystemCPUs", "kubeReservedCgroup: /kube"].map(
+            (patch): [Given, string] => [
+                { kubelet: { cpuManagerPolicy: "static" }, patches: { "kubeletconfiguration.yaml": patch } },
+                "cpuManagerPolicy: static needs reserved CPU",
+            ],
+        ),
         [{ ...auditLog, ...apiServer({ tty: true }) }, "/var/log/audit/a.log, which is not mounted"],
         [apiServer({ image: "images.test:5000/kube-apiserver:v1.35.4" }), "violates the version skew policy"],
         [
@@ -95,6 +108,17 @@ describe("settings with which a component would not work", () => {
         {
             kubelet: { cpuManagerPolicy: "static" },
             patches: { "kubeletconfiguration.yaml": 'reservedSystemCPUs: "0"' },
+        },
+        ...["{op: add, path: /kubeReserved/cpu, value: 1}", "{op: remove, path: /cpuManagerPolicy}"].map((change) => ({
+            kubelet: { cpuManagerPolicy: "static" },
+            patches: { "kubeletconfiguration+json.yaml": `[${change}]` },
+        })),
+        {
+            apiServerExtraArgs: { "oidc-issuer-url": "https://id.test" },
+            patches: {
+                "kube-apiserver+json.yaml":
+                    "[{op: add, path: /spec/containers/0/command/-, value: --oidc-client-id=kubernetes}]",
+            },
         },
         { ...auditLog, ...apiServer({ volumeMounts: [{ name: "audit", mountPath: "/var/log/audit/" }] }) },
         { ...apiServer({ image: "kube-apiserver:v1.36.2-fips" }), kubernetesVersion: "1.36.4" },
