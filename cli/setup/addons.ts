@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type AddonSoftware, addonSoftware } from "../../base/addonSoftware";
+import { ciliumDownloads, knownCharts } from "../../base/cilium";
 import type { Architecture } from "../../base/software";
 import { checksumFile, readChecksums } from "../../components/mirror/checksums";
 import { addonDownloads, addonImages, addonKeys } from "../../config/addons";
@@ -34,11 +35,12 @@ export function addonSetup({ mode }: Source, summary: StackSummary): AddonSetup 
     return { calls: list === "" ? [] : [call], problems: [] };
 }
 
-/** The files and images of the stack's addons, in the format of `softwareList`. */
+/** The files and images of the stack's addons, and Cilium's chart, in the format of `softwareList`. */
 export function addonList(summary: StackSummary, architecture: Architecture): string {
     const { files, images } = needsOf(summary, architecture);
+    const allFiles = [...files, ...filesFor(architecture, ciliumDownloadsOf(summary))];
     return [
-        ...files.map(({ name, path, sha256 }) => `${name} ${path} ${sha256} -`),
+        ...new Set(allFiles.map(({ name, path, sha256 }) => `${name} ${path} ${sha256} -`)),
         ...images.map((image) => `image ${image}`),
     ].join("\n");
 }
@@ -46,12 +48,22 @@ export function addonList(summary: StackSummary, architecture: Architecture): st
 /** The files and images that the addons need. Ignores invalid config values, since config validation reports them. */
 function needsOf({ values }: StackSummary, architecture: Architecture): Needs {
     const { given } = readKeys(Object.fromEntries(addonKeys.map((key) => [key, rawValue(values[key])])));
-    const files = addonDownloads(given)
+    return { files: filesFor(architecture, addonDownloads(given)), images: addonImages(given) };
+}
+
+/** Without `ciliumChart`, a running cluster keeps the default chart that it was created with, so all are listed. */
+function ciliumDownloadsOf({ values }: StackSummary): string[] {
+    const { given } = readKeys({ cni: rawValue(values["cni"]), ciliumChart: rawValue(values["ciliumChart"]) });
+    const charts = given.ciliumChart === undefined ? knownCharts : [given.ciliumChart];
+    return given.cni === "cilium" ? charts.flatMap((chart) => ciliumDownloads(chart)) : [];
+}
+
+function filesFor(architecture: Architecture, downloads: readonly string[]): Needs["files"] {
+    return downloads
         .map((line) => line.split(" "))
         .flatMap(([name = "", target, path = "", sha256 = ""]) =>
             target === architecture ? [{ name, path, sha256 }] : [],
         );
-    return { files, images: addonImages(given) };
 }
 
 function offlineSetup({ files, images }: Needs): AddonSetup {

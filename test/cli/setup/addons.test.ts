@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { traefikImage } from "../../../base/addonSoftware";
 import { packageRoot } from "../../../base/packageRoot";
-import { addonSetup } from "../../../cli/setup/addons";
+import { addonList, addonSetup } from "../../../cli/setup/addons";
 import { costOf } from "../../../cli/setup/costs";
 import { preparePlatform } from "../../../cli/setup/platform";
 import { planScript } from "../../../cli/setup/script";
@@ -41,6 +41,25 @@ describe("the software of addons", () => {
             assert.deepEqual(setup("online", config), { calls: [], problems: [] });
         }
     });
+
+    for (const [config, charts] of [
+        ["cni: cilium", ["1.20.0", "1.20.5"]],
+        ["cni: Cilium, charts: [{name: a, file: a.tgz}]", ["1.20.0", "1.20.5"]],
+        [`cni: cilium, ciliumChart: "1.20.9@sha256:${sha256("chart")}"`, ["1.20.9"]],
+        ["cni: flannel, charts: [{name: a, file: a.tgz}]", []],
+    ] as const) {
+        it(`lists Helm once, and the Cilium charts that ${config} may need`, () => {
+            sandbox.write("Pulumi.dev.yaml", `config: {${config}}\n`);
+
+            const [helm, ...others] = addonList(sandbox.summary, "arm64").split("\n");
+
+            assert.match(helm ?? "", /^helm get\.helm\.sh\/\S+arm64/);
+            assert.deepEqual(
+                others.map((line) => line.split(" ")[1]),
+                charts.map((version) => `helm.cilium.io/cilium-${version}.tgz`),
+            );
+        });
+    }
 
     describe("offline", () => {
         for (const [config, names] of [
