@@ -41,11 +41,17 @@ export function countRules(config: ClusterConfig): string[] {
                   `clusterName: "${clusterName}" is not a DNS label; ` +
                       `use up to 63 lower-case letters, digits and "-", for example prod-1`,
               ]),
-        ...(controlPlaneNodes % 2 === 0
-            ? [`controlPlaneNodes: ${controlPlaneNodes} is even, but etcd should have an odd count; use 1, 3, 5 or 7`]
-            : []),
-        ...(controlPlaneNodes % 2 === 1 && controlPlaneNodes > etcdMemberLimit
-            ? [`controlPlaneNodes: ${controlPlaneNodes} exceeds etcd's recommended cluster size; use 1, 3, 5 or 7`]
-            : []),
+        ...(controlPlaneNodes % 2 === 1 && controlPlaneNodes <= etcdMemberLimit
+            ? []
+            : [`controlPlaneNodes: ${controlPlaneNodes} ${whyUnsupported(config)}; use 1, 3, 5 or 7`]),
     ];
+}
+
+function whyUnsupported({ controlPlaneNodes, etcd }: ClusterConfig): string {
+    if (etcd === "external") {
+        return "is not a supported number of control planes";
+    }
+    return controlPlaneNodes % 2 === 0
+        ? "is even, but etcd should have an odd count"
+        : "exceeds etcd's recommended cluster size";
 }

@@ -14,6 +14,11 @@ describe("the number of nodes and the name of the cluster", () => {
             expected: ["controlPlaneNodes: 9 exceeds etcd's recommended cluster size; use 1, 3, 5 or 7"],
         },
         {
+            title: "two control planes use external etcd",
+            given: { controlPlaneNodes: 2, etcd: "external" },
+            expected: ["controlPlaneNodes: 2 is not a supported number of control planes; use 1, 3, 5 or 7"],
+        },
+        {
             title: "the cluster's name is not a DNS label",
             given: { clusterName: "My_Cluster" },
             expected: [
