@@ -9,7 +9,7 @@ source "$here/mirror-contents.sh"
 # shellcheck source=scripts/mirror.sh
 source "$here/../scripts/mirror.sh"
 
-kubernetes=${1:-1.37.1}
+kubernetes=${1:?usage: build-mirror.sh KUBERNETES_VERSION}
 containerd=2.3.7 runc=1.4.3 cni_plugins=1.9.1 cni_flannel=0.9.1 flannel=0.28.9 flannel_cni_plugin=1.9.1-flannel3
 network_policies=1.1.1 metrics_server=0.9.0
 base_packages=busybox-static,conntrack,iproute2,iptables,kmod,nftables
