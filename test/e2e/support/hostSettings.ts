@@ -35,7 +35,7 @@ export async function isClear(machines: Pick<ExistingMachines, "on">, number: nu
             /etc/keepalived/keepalived.conf \\
             /etc/systemd/system/{kubelet,containerd,etcd}.service 2>/dev/null || true
         ip -o link | grep -oE 'cni0|flannel\\.1' || true
-        nft list tables 2>/dev/null | grep kube-proxy || true
+        nft list tables 2>/dev/null | grep -E 'kube-proxy|kube-network-policies|flannel' || true
         iptables-save 2>/dev/null | grep -E 'KUBE-|FLANNEL-|CNI-' || true
         getent passwd etcd || true
         ps -e -o comm= | grep -E 'kube|etcd|containerd|haproxy|keepalived' || true`,
