@@ -19,6 +19,9 @@ import type { StackSummary } from "../../stack/summary";
 
 const plainCredentials = ["kubeconfig", "login-key", "admin-key"];
 
+export const keptInPulumiCloud =
+    "the empty stack was kept in Pulumi Cloud, because it holds the key that decrypts the archived state.json";
+
 /** The file in which the Pulumi state is saved before any resource is destroyed. */
 export function savedStateFile({ folder }: Stack): string {
     return join(folder, "state.json");

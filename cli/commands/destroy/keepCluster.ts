@@ -3,7 +3,7 @@ import { pulumiOutput, runPulumi } from "../../stack/pulumi";
 import { recoverFromKill } from "../../stack/recover";
 import type { Stack } from "../../stack/stack";
 import type { StackSummary } from "../../stack/summary";
-import { saveState } from "./archive";
+import { keptInPulumiCloud, saveState } from "./archive";
 
 /** Saves the Pulumi state and removes the stack without deleting its resources. The machines are not changed. */
 export async function removeStackOnly(stack: Stack, summary: StackSummary, hasYesFlag: boolean): Promise<void> {
@@ -25,7 +25,5 @@ export async function removeStackOnly(stack: Stack, summary: StackSummary, hasYe
     const state = JSON.parse(exported) as { readonly deployment: object };
     const deployment = { ...state.deployment, resources: [], pending_operations: [] };
     await pulumiOutput(stack, ["stack", "import"], JSON.stringify({ ...state, deployment }));
-    console.log(
-        "the empty stack was kept in Pulumi Cloud, because it holds the key that decrypts the archived state.json",
-    );
+    console.log(keptInPulumiCloud);
 }

@@ -13,7 +13,7 @@ import { pulumiOutput, runPulumi } from "../../stack/pulumi";
 import { recoverFromKill } from "../../stack/recover";
 import { requireProgram, type Stack } from "../../stack/stack";
 import type { StackSummary } from "../../stack/summary";
-import { archiveFiles, needsArchive, removeFiles, savedStateFile, saveState } from "./archive";
+import { archiveFiles, keptInPulumiCloud, needsArchive, removeFiles, savedStateFile, saveState } from "./archive";
 import { removeStackOnly } from "./keepCluster";
 import { refuseLoadBalancers } from "./loadBalancers";
 
@@ -136,9 +136,7 @@ async function destroyResources(stack: Stack, summary: StackSummary, { yes }: De
     }
     await runPulumi(stack, ["destroy", "--yes", "--skip-preview"]);
     if (isArchived && summary.secretsProvider === "service") {
-        console.log(
-            "the empty stack was kept in Pulumi Cloud, because it holds the key that decrypts the archived state.json",
-        );
+        console.log(keptInPulumiCloud);
     } else {
         await runPulumi(stack, ["stack", "rm", "--yes", "--preserve-config"]);
     }
