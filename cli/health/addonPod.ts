@@ -55,3 +55,11 @@ export function addonPods({ items }: PodList): AddonPod[] {
         };
     });
 }
+
+/** How long a pod may take to start on a node that has just joined. */
+const startMilliseconds = 120_000;
+
+/** Whether a pod is not ready, and either crash-loops or has had enough time to start. */
+export function hasFailedToStart({ isReady, isCrashLooping, since }: AddonPod, at: Date): boolean {
+    return !isReady && (isCrashLooping ?? at.getTime() - since.getTime() > startMilliseconds);
+}

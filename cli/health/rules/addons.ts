@@ -1,10 +1,8 @@
+import { hasFailedToStart } from "../addonPod";
 import type { Finding } from "../finding";
 import { valueOf } from "../result";
 import type { NodeObject } from "../nodeObject";
 import type { Rule } from "./rule";
-
-/** How long a pod may take to start on a node that has just joined. */
-const startMilliseconds = 120_000;
 
 /** Addons whose two replicas must run on different nodes. With only one available node, one replica stays Pending. */
 const spread = /^(coredns|pulumi-kubeadm-metrics-server)-/;
@@ -20,8 +18,7 @@ export const addonRule: Rule = (_described, { api, at }) => {
     const mayWait = nodes.filter(canRunAddons).length < 2;
     return addonPods
         .filter(({ name, node }) => !(mayWait && node === "" && spread.test(name)))
-        .filter(({ isReady, node }) => !isReady && !notReady.includes(node))
-        .filter(({ since, isCrashLooping }) => isCrashLooping ?? at.getTime() - since.getTime() > startMilliseconds)
+        .filter((pod) => hasFailedToStart(pod, at) && !notReady.includes(pod.node))
         .map(({ namespace, name, node }): Finding => {
             const repair = `npm run kubectl -- describe pod --namespace ${namespace} ${name}`;
             return node === ""

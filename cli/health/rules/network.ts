@@ -1,11 +1,12 @@
 import { nodesOf } from "../../stack/described";
+import { type AddonPod, hasFailedToStart } from "../addonPod";
 import type { Finding } from "../finding";
 import { type Observation, reportOf } from "../observation";
 import { valueOf } from "../result";
 import type { Rule } from "./rule";
 
-/** How long the NetworkPolicy enforcer may take to install its rules after its pod is ready. */
-const startMilliseconds = 30_000;
+/** How long a ready pod may take to install its netfilter rules. */
+const rulesMilliseconds = 30_000;
 
 /**
  * Reports nodes whose pods cannot reach Services, external networks or cluster DNS, and nodes that enforce no
@@ -16,24 +17,42 @@ export const networkRule: Rule = (described, seen) => {
         const network = reportOf(seen, name)?.network;
         return network === undefined ? [] : [{ name, network }];
     });
-    const enforcing = (valueOf(seen.api)?.addonPods ?? [])
-        .filter(({ name, isReady }) => isReady && name.startsWith("network-policies-"))
-        .filter(({ since }) => seen.at.getTime() - since.getTime() > startMilliseconds)
+    const pods = valueOf(seen.api)?.addonPods ?? [];
+    const enforcing = pods
+        .filter((pod) => pod.isReady && pod.name.startsWith("network-policies-") && !isStarting(pod, seen.at))
+        .map(({ node }) => node);
+    const starting = pods
+        .filter((pod) => /^kube-(proxy|flannel)-/.test(pod.name) && isStarting(pod, seen.at))
         .map(({ node }) => node);
     const isDnsDown = nodes.length > 1 && nodes.every(({ network }) => !network.hasDns);
     return [
         ...(isDnsDown ? [noDns("cluster", "no node can reach cluster DNS")] : []),
-        ...nodes.flatMap(({ name, network }) => [
-            ...(described.hasFlannel ? staleBridge(name, seen) : []),
-            ...(described.hasKubeProxy && !network.hasServices ? [withoutRules(name, "Services", kubeProxy)] : []),
-            ...(described.hasFlannel && !network.hasMasquerade
-                ? [withoutRules(name, "external networks", flannel)]
-                : []),
-            ...(enforcing.includes(name) && !network.hasPolicies ? [notEnforced(name)] : []),
-            ...(network.hasDns || isDnsDown ? [] : [noDns(name, "this node cannot reach cluster DNS")]),
-        ]),
+        ...nodes.flatMap(({ name, network }) => {
+            const unreachable = [
+                ...(described.hasKubeProxy && !network.hasServices ? [withoutRules(name, "Services", kubeProxy)] : []),
+                ...(described.hasFlannel && !network.hasMasquerade
+                    ? [withoutRules(name, "external networks", flannel)]
+                    : []),
+                ...(network.hasDns || isDnsDown ? [] : [noDns(name, "this node cannot reach cluster DNS")]),
+            ];
+            return [
+                ...(described.hasFlannel ? staleBridge(name, seen) : []),
+                ...(unreachable.length > 0 && starting.includes(name) ? [stillStarting(name)] : unreachable),
+                ...(enforcing.includes(name) && !network.hasPolicies ? [notEnforced(name)] : []),
+            ];
+        }),
     ];
 };
+
+/** Whether a pod may not have installed its rules yet. A Node is Ready, and `up` may end, before flannel has started. */
+function isStarting(pod: AddonPod, at: Date): boolean {
+    return pod.isReady ? at.getTime() - pod.since.getTime() <= rulesMilliseconds : !hasFailedToStart(pod, at);
+}
+
+function stillStarting(subject: string): Finding {
+    const what = "the pod network of this node is still starting";
+    return { severity: "note", section: "nodes", subject, what, repair: "check again in a minute" };
+}
 
 /** Reports a cni0 bridge whose subnet is not the Node's podCIDR, as happens when a deleted Node registers again. */
 function staleBridge(subject: string, seen: Observation): Finding[] {

@@ -52,6 +52,34 @@ describe("the health rule for the pod network", () => {
         assert.deepEqual(findings({ machines }), []);
     });
 
+    const starting = ["note, nodes, worker-1: the pod network of this node is still starting"];
+    const broken = table.map(({ expected }) => `wrong, nodes, worker-1: ${expected}`);
+    const pods: [title: string, pod: Partial<AddonPod>, seconds: number, expected: string[]][] = [
+        ["flannel is being pulled", { isReady: false }, 100, starting],
+        ["flannel has just become ready", {}, 20, starting],
+        ["kube-proxy has just become ready", { name: "kube-proxy-x7k2p" }, 20, starting],
+        ["flannel has been ready for a while", {}, 40, broken],
+        ["flannel does not start", { isReady: false }, 130, broken],
+        ["flannel crash-loops", { isReady: false, isCrashLooping: true }, 5, broken],
+        ["flannel starts on another node", { node: "worker-2" }, 5, broken],
+        ["only CoreDNS starts", { name: "node-dns-x7k2p" }, 5, broken],
+    ];
+    for (const [title, given, seconds, expected] of pods) {
+        it(`treats missing rules as ${expected === starting ? "a note" : "wrong"} if ${title}`, () => {
+            const since = new Date(now.getTime() - seconds * 1000);
+            const pod = { namespace: "kube-flannel", name: "kube-flannel-ds-x7k2p", node: "worker-1", isReady: true };
+            const machines = { "worker-1": { network: none } };
+
+            const found = findings({ machines, addonPods: [{ ...pod, since, ...given }] });
+
+            assert.deepEqual(
+                found.filter((line) => !line.endsWith("is not ready")),
+                expected,
+            );
+            assert.ok(!findings({ addonPods: [{ ...pod, since, ...given }] }).includes(starting.join()));
+        });
+    }
+
     it("reports only once that no node can reach cluster DNS", () => {
         const network = { ...works, hasDns: false };
         const names = describedCluster().machines.map(({ name }) => name);
