@@ -35,9 +35,17 @@ describe("the scripts for machines", () => {
 });
 
 describe("the parts of a script", () => {
+    /** Parts that are added only for some configurations. */
+    const optionalParts: Readonly<Record<string, readonly string[]>> = {
+        "prepare.sh": ["ipv6.sh"],
+        "settle.sh": ["convert-node.sh", "rotate-keys.sh"],
+    };
+
     scriptFiles().forEach(([file = "", ...shared]) => {
-        it(`define no function twice in ${file} and its ${String(shared.length)} shared parts`, () => {
-            const names = ["prelude.sh", ...shared, file].flatMap(functionsOf);
+        it(`define no function or constant twice in ${file} and its ${String(shared.length)} shared parts`, () => {
+            const names = ["prelude.sh", "http-proxy.sh", ...shared, ...(optionalParts[file] ?? []), file].flatMap(
+                (each) => [...functionsOf(each), ...constantsOf(each)],
+            );
 
             assert.deepEqual(
                 names.filter((name, index) => names.indexOf(name) !== index),
@@ -50,6 +58,12 @@ describe("the parts of a script", () => {
 function functionsOf(file: string): string[] {
     const text = scriptText(file);
     return [...text.matchAll(/^(\w+)\(\)/gm)].map(([, name = ""]) => name);
+}
+
+/** The top-level `readonly` variables of a file, each with a leading "$". Bash aborts if one is assigned again. */
+function constantsOf(file: string): string[] {
+    const lines = scriptText(file).match(/^readonly .*/gm) ?? [];
+    return lines.flatMap((line) => [...line.matchAll(/ (\w+)=/g)].map(([, name = ""]) => `$${name}`));
 }
 
 /** Names that bash and the environment assign, the prelude's `LAST_SEEN`, and those in the kubelet's own unit. */

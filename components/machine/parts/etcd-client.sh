@@ -6,7 +6,7 @@
 # The CA certificate, the client certificate and the client key.
 client_files=(/etc/etcd/pki/ca.crt /etc/etcd/pki/server.crt /etc/etcd/pki/server.key)
 
-readonly transient_errors='not supported for learner|leader changed|no leader|request timed out|Unavailable|EOF|connection reset'
+readonly transient_etcd_errors='not supported for learner|leader changed|no leader|request timed out|Unavailable|EOF|connection reset'
 
 # etcdctl ARGUMENT...: runs etcdctl with all members as endpoints, unless --endpoints is given. Retries for 30 s on the
 # transient errors that occur while a member joins or leaves. Only `etcdctl txn` receives stdin.
@@ -22,7 +22,7 @@ etcdctl() {
     status=0
     { output=$(NO_PROXY="*" no_proxy="*" command etcdctl --cacert "${client_files[0]}" --cert "${client_files[1]}" --key "${client_files[2]}" \
       --command-timeout 5s "${endpoints[@]}" "$@" <<<"$input"$'\n\n' 2>&1 >&3) || status=$?; } 3>&1
-    if ((status == 0 || SECONDS >= limit)) || [[ ! $output =~ $transient_errors ]]; then
+    if ((status == 0 || SECONDS >= limit)) || [[ ! $output =~ $transient_etcd_errors ]]; then
       break
     fi
     sleep 0.3

@@ -34,6 +34,21 @@ describe("gate.sh", () => {
         assert.deepEqual([...new Set(limits)].sort(), ["0 false", "20 true"]);
     });
 
+    it("checks the members of external etcd directly", () => {
+        const external = programScript("gate", "etcdctl");
+        const client = { ETCD_CA: "CA", ETCD_CERTIFICATE: "PEM", ETCD_KEY: "KEY" };
+        const check = (etcd: string): Run => {
+            node.stub("etcdctl", { "endpoint status": `echo 'https://10.0.0.21:2379, 8e9e, ${etcd}, 25 MB, true'` });
+            return node.run(external, { ...values, ...client, ETCD_ENDPOINTS: ["https://10.0.0.21:2379"] }, "update");
+        };
+        node.stub("kubectl", { kubeletVersion: "echo v1.36.4", "get nodes": `echo '${allReady}'` });
+
+        const [current, outdated] = [check("3.6.11"), check("3.6.9")];
+
+        assert.deepEqual([current.status, current.stderr], [0, ""]);
+        assert.match(outdated.stderr, /seen: {4}an etcd member runs 3\.6\.9, /);
+    });
+
     const refused = [
         {
             title: "a node would skip a minor",
