@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { defaultKubernetes } from "../../../../base/kubernetes";
+import { partsOf } from "../../../../base/software";
 import { change, isSettled, underTraffic } from "../../support/change";
 import { controlPlanes, localCluster } from "../../support/clusters";
 import { lines, run } from "../../support/command";
@@ -6,13 +8,14 @@ import { allMembersVote } from "../../support/externalEtcd";
 import { killedAt } from "../../support/interrupted";
 
 const cluster = localCluster("e2e-etcd-size", 249, {
+    kubernetesVersion: "1.36.4",
     etcd: "external",
     etcdNodes: 1,
     controlPlaneNodes: 3,
     workerNodes: 0,
 });
 
-describe("the number of external etcd members", () => {
+describe("the size and version of external etcd", () => {
     before(() => cluster.isStarted());
 
     it("scales from 1 to 5 in one update", async () => {
@@ -27,6 +30,18 @@ describe("the number of external etcd members", () => {
         await resize(3, 5);
 
         await isOf(3);
+    });
+
+    it("is upgraded together with Kubernetes", async () => {
+        const expected = { machines: [...controlPlanes, ...names(3)], clusterSteps: ["kubectl", "upgrade-gate"] };
+
+        await change(cluster, { kubernetesVersion: defaultKubernetes }, expected);
+
+        await isOf(3);
+        for (const member of names(3)) {
+            const [running] = lines(await cluster.onMachine(member, '"/proc/$(pidof etcd)/exe" --version'));
+            assert.equal(running, `etcd Version: ${partsOf(defaultKubernetes).etcdRelease}`, member);
+        }
     });
 
     it("scales from 3 to 5 and back, although the engine is killed in each update", async () => {
