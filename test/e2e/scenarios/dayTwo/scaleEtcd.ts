@@ -33,9 +33,10 @@ describe("the size and version of external etcd", () => {
     });
 
     it("is upgraded together with Kubernetes", async () => {
-        const expected = { machines: [...controlPlanes, ...names(3)], clusterSteps: ["kubectl", "upgrade-gate"] };
+        const clusterSteps = ["dns", "etcd-etcdctl", "kubectl", "upgrade-gate"];
+        const machines = [...controlPlanes, ...names(3)];
 
-        await change(cluster, { kubernetesVersion: defaultKubernetes }, expected);
+        await change(cluster, { kubernetesVersion: defaultKubernetes }, { machines, clusterSteps });
 
         await isOf(3);
         for (const member of names(3)) {
