@@ -1,17 +1,19 @@
 import type { ClusterConfig } from "./clusterConfig";
 import { autoscalingPools, poolsOf } from "./pools";
-import { patchesOf, valuesIn } from "./rules/patchContents";
+import { assignmentsIn, patchesOf } from "./rules/patchContents";
 
 /** kubeadm reads patches as YAML 1.1, which has several spellings of true. */
 const yamlTrue = /^(true|yes|y|on)$/i;
 
 /** Whether the user's kubelet settings or patches configure the kubelet's serving certificate. */
 export function setsServingCertificate(kubelet: object, patches: Readonly<Record<string, string>> = {}): boolean {
-    return [JSON.stringify(kubelet), ...patchesOf("kubeletconfiguration", patches)].some(
-        (text) =>
-            ["tlsCertFile", "tlsPrivateKeyFile"].some((field) => valuesIn(text, field).length > 0) ||
-            valuesIn(text, "serverTLSBootstrap").some((value) => yamlTrue.test(String(value))),
-    );
+    return [JSON.stringify(kubelet), ...patchesOf("kubeletconfiguration", patches)]
+        .flatMap(assignmentsIn)
+        .some(
+            ([field, value]) =>
+                ["tlsCertFile", "tlsPrivateKeyFile"].includes(field) ||
+                (field === "serverTLSBootstrap" && yamlTrue.test(String(value))),
+        );
 }
 
 /**

@@ -10,7 +10,7 @@ import { combinationProblems } from "./combinations";
 import { kubeletCombinations } from "./kubeletCombinations";
 import { kubeletChecks } from "./kubeletValues";
 import { kubeProxyChecks, kubeProxyCombinations } from "./kubeProxyValues";
-import { changesField, patchesOf } from "./patchContents";
+import { assignmentsIn, patchesOf } from "./patchContents";
 
 type Fields = Readonly<Record<string, Json>>;
 
@@ -70,7 +70,7 @@ const kubeProxy: Component = {
 /** Validates the cluster-wide and per-pool kubelet settings. Reports invalid fields and conflicts between fields. */
 export function kubeletRules(config: ClusterConfig): string[] {
     const version = config.kubernetesVersion;
-    const patches = patchesOf("kubeletconfiguration", config.patches);
+    const patched = new Map(patchesOf("kubeletconfiguration", config.patches).flatMap(assignmentsIn));
     const flags = kubeletFlagsOf(config);
     const combined = (layers: readonly Fields[]): string[] =>
         combinationProblems(
@@ -78,9 +78,7 @@ export function kubeletRules(config: ClusterConfig): string[] {
             layers,
             version,
             (field) =>
-                patches.some((patch) => changesField(patch, field)) ||
-                isOverriddenByFlag(flags, field) ||
-                isInvalid(field, layers, kubelet, version),
+                patched.has(field) || isOverriddenByFlag(flags, field) || isInvalid(field, layers, kubelet, version),
         );
     const shared = combined([config.kubelet]);
     return [

@@ -18,14 +18,17 @@ export function imagesIn(patch: string, container: string): string[] {
     ).filter(isString);
 }
 
-/** The values that a patch assigns to a field. Removing the field counts as assigning null. */
-export function valuesIn(patch: string, field: string): unknown[] {
-    return collect(patch, new RegExp(`/${field}$`), (map) => (map.has(field) ? (map.get(field) ?? null) : undefined));
-}
-
-/** Whether a patch sets or removes a top-level field, or anything below it. */
-export function changesField(patch: string, field: string): boolean {
-    return collect(patch, new RegExp(`^/${field}(/|$)`), (map) => (map.has(field) ? true : undefined)).length > 0;
+/**
+ * The fields that a patch changes, each with its new value. Removing a field counts as assigning null. An operation of a
+ * JSON patch is listed under the top-level field of its path.
+ */
+export function assignmentsIn(patch: string): [field: string, value: unknown][] {
+    return mapsIn(patch).flatMap((map): [string, unknown][] => {
+        const field = /^\/([^/]+)/.exec(String(map.get("path")))?.[1];
+        return field !== undefined && map.has("op")
+            ? [[field, map.get("value") ?? null]]
+            : map.items.map(({ key }) => [String(key), map.get(key) ?? null]);
+    });
 }
 
 /** Whether a value in a patch contains a command-line flag. Comments do not count. */
@@ -38,21 +41,24 @@ export function setsFlags(patch: string): boolean {
  * value of each operation whose path matches `path`.
  */
 function collect(patch: string, path: RegExp, pick: (map: YAMLMap) => unknown): unknown[] {
-    const found: unknown[] = [];
+    return mapsIn(patch).map((map) => (path.test(String(map.get("path"))) ? map.get("value") : pick(map)));
+}
+
+/** The YAML maps of a patch at any depth. Aliases of scalars are resolved. */
+function mapsIn(patch: string): YAMLMap[] {
+    const maps: YAMLMap[] = [];
     for (const document of parseAllDocuments(patch)) {
         visit(document, {
             Alias: (_, alias) => {
                 const target = alias.resolve(document);
                 return isScalar(target) ? target : undefined;
             },
-        });
-        visit(document, {
             Map: (_, map) => {
-                found.push(path.test(String(map.get("path"))) ? (map.get("value") ?? null) : pick(map));
+                maps.push(map);
             },
         });
     }
-    return found.filter((value) => value !== undefined);
+    return maps;
 }
 
 function isString(value: unknown): value is string {
