@@ -32,8 +32,8 @@ export const networkPoliciesImage = `registry.k8s.io/networking/kube-network-pol
 export const metricsServerImage = `registry.k8s.io/metrics-server/metrics-server:v${software.metricsServer}`;
 
 /** A release file to download. */
-export interface Download {
-    readonly name: "kubeadm" | "kubelet" | "kubectl" | "containerd" | "runc" | "cni-plugins" | "etcd";
+export interface Download<Name = "kubeadm" | "kubelet" | "kubectl" | "containerd" | "runc" | "cni-plugins" | "etcd"> {
+    readonly name: Name;
     /** Host and path of the file. Its URL is `https://<path>` upstream, and `<mirror>/<path>` in a mirror. */
     readonly path: string;
     /** The file's checksum, if this project pins it. */
@@ -99,6 +99,19 @@ function githubRelease(repository: string, version: string): string {
 function download(name: Download["name"], path: string, checksums: string): Download {
     const sha256 = pinnedChecksums[path];
     return sha256 === undefined ? { name, path, checksums } : { name, path, sha256, checksums };
+}
+
+/** Parses lines in the format of `downloadLines`, and returns the files for these CPU architectures. */
+export function parseDownloads(lines: readonly string[], architectures: readonly Architecture[]): Download<string>[] {
+    return lines
+        .map((line) => line.split(" "))
+        .filter(([, architecture]) => architectures.some((each) => each === architecture))
+        .map(([name = "", , path = "", sha256 = "-", checksums = ""]) => ({
+            name,
+            path,
+            checksums,
+            ...(sha256 === "-" ? {} : { sha256 }),
+        }));
 }
 
 /**

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type AddonSoftware, addonSoftware } from "../../base/addonSoftware";
 import { ciliumDownloads, knownCharts } from "../../base/cilium";
-import type { Architecture } from "../../base/software";
+import { type Architecture, type Download, parseDownloads } from "../../base/software";
 import { checksumFile, readChecksums } from "../../components/mirror/checksums";
 import { addonDownloads, addonImages, addonKeys } from "../../config/addons";
 import { rawValue, readKeys } from "../../config/readKeys";
@@ -20,7 +20,7 @@ export interface AddonSetup {
 }
 
 interface Needs {
-    readonly files: readonly { readonly name: string; readonly path: string; readonly sha256: string }[];
+    readonly files: readonly Download<string>[];
     readonly images: readonly string[];
 }
 
@@ -38,9 +38,9 @@ export function addonSetup({ mode }: Source, summary: StackSummary): AddonSetup 
 /** The files and images of the stack's addons, and Cilium's chart, in the format of `softwareList`. */
 export function addonList(summary: StackSummary, architecture: Architecture): string {
     const { files, images } = needsOf(summary, architecture);
-    const allFiles = [...files, ...filesFor(architecture, ciliumDownloadsOf(summary))];
+    const allFiles = [...files, ...parseDownloads(ciliumDownloadsOf(summary), [architecture])];
     return [
-        ...new Set(allFiles.map(({ name, path, sha256 }) => `${name} ${path} ${sha256} -`)),
+        ...new Set(allFiles.map(({ name, path, sha256 = "-" }) => `${name} ${path} ${sha256} -`)),
         ...images.map((image) => `image ${image}`),
     ].join("\n");
 }
@@ -48,7 +48,7 @@ export function addonList(summary: StackSummary, architecture: Architecture): st
 /** The files and images that the addons need. Ignores invalid config values, since config validation reports them. */
 function needsOf({ values }: StackSummary, architecture: Architecture): Needs {
     const { given } = readKeys(Object.fromEntries(addonKeys.map((key) => [key, rawValue(values[key])])));
-    return { files: filesFor(architecture, addonDownloads(given)), images: addonImages(given) };
+    return { files: parseDownloads(addonDownloads(given), [architecture]), images: addonImages(given) };
 }
 
 /** Without `ciliumChart`, a running cluster keeps the default chart that it was created with, so all are listed. */
@@ -58,19 +58,11 @@ function ciliumDownloadsOf({ values }: StackSummary): string[] {
     return given.cni === "cilium" ? charts.flatMap((chart) => ciliumDownloads(chart)) : [];
 }
 
-function filesFor(architecture: Architecture, downloads: readonly string[]): Needs["files"] {
-    return downloads
-        .map((line) => line.split(" "))
-        .flatMap(([name = "", target, path = "", sha256 = ""]) =>
-            target === architecture ? [{ name, path, sha256 }] : [],
-        );
-}
-
 function offlineSetup({ files, images }: Needs): AddonSetup {
     const mirror = join(cacheFolder(), "mirror");
     const sums = readChecksums(readIfPresent(join(mirror, checksumFile)));
     const needs = [
-        ...files.map(({ name, path, sha256 }) => ({
+        ...files.map(({ name, path, sha256 = "-" }) => ({
             title: `https://${path}${sums.has(path) ? ` with sha256 ${sha256}` : ""}`,
             build:
                 name === "helm"

@@ -8,6 +8,7 @@ import {
     metricsServerImage,
     networkPoliciesImage,
     nodeImages,
+    parseDownloads,
 } from "../../base/software";
 import { platforms } from "../platforms/platforms";
 import { addonDownloads, addonImages } from "../../config/addons";
@@ -40,15 +41,10 @@ export function usesFolder(config: ClusterConfig): boolean {
 export function neededFiles(config: ClusterConfig, architectures: readonly Architecture[]): NeededFile[] {
     const ofPlatform = platforms[config.platform].software?.(config).downloads ?? [];
     const ofCilium = config.cni === "cilium" ? ciliumDownloads(config.ciliumChart) : [];
-    return [...downloadLines(config.kubernetesVersion), ...ofPlatform, ...ofCilium, ...addonDownloads(config)]
-        .map((line) => line.split(" "))
-        .filter(([, architecture]) => architectures.some((each) => each === architecture))
-        .filter(([, , path], index, all) => all.findIndex(([, , other]) => other === path) === index)
-        .map(([, , path = "", sha256 = "-", checksums = ""]) => ({
-            path,
-            checksums,
-            ...(sha256 === "-" ? {} : { sha256 }),
-        }));
+    const lines = [...downloadLines(config.kubernetesVersion), ...ofPlatform, ...ofCilium, ...addonDownloads(config)];
+    return parseDownloads(lines, architectures).filter(
+        ({ path }, index, all) => all.findIndex((other) => other.path === path) === index,
+    );
 }
 
 /**
