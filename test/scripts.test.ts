@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { isPart, scriptFiles, scriptNames, scriptText } from "./support/programScripts";
+import { isPart, optionalParts, scriptFiles, scriptNames, scriptText } from "./support/programScripts";
 
 describe("the scripts for machines", () => {
     scriptNames().forEach((file) => {
@@ -35,12 +35,6 @@ describe("the scripts for machines", () => {
 });
 
 describe("the parts of a script", () => {
-    /** Parts that are added only for some configurations. */
-    const optionalParts: Readonly<Record<string, readonly string[]>> = {
-        "prepare.sh": ["ipv6.sh"],
-        "settle.sh": ["convert-node.sh", "rotate-keys.sh"],
-    };
-
     scriptFiles().forEach(([file = "", ...shared]) => {
         it(`define no function or constant twice in ${file} and its ${String(shared.length)} shared parts`, () => {
             const names = ["prelude.sh", "http-proxy.sh", ...shared, ...(optionalParts[file] ?? []), file].flatMap(

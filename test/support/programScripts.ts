@@ -15,6 +15,12 @@ const paths: ReadonlyMap<string, string> = new Map(
         .map((path): [string, string] => [basename(path), path]),
 );
 
+/** The parts that a script gets only for some configurations. `scriptFiles` does not list them. */
+export const optionalParts: Readonly<Record<string, readonly string[]>> = {
+    "prepare.sh": ["ipv6.sh"],
+    "settle.sh": ["convert-node.sh", "rotate-keys.sh"],
+};
+
 /** The names of all scripts, parts of others included. */
 export function scriptNames(): string[] {
     return [...paths.keys()];

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import fc from "fast-check";
 import { gzip, quote, Script, unpack, type Value } from "../../../components/machine/script";
-import { scriptFiles, scriptNames, scriptPath, someValues } from "../../support/programScripts";
+import { optionalParts, scriptFiles, scriptNames, scriptPath, someValues } from "../../support/programScripts";
 
 describe("quote", () => {
     it("passes text to bash byte for byte", () => {
@@ -127,9 +127,7 @@ describe("the scripts of the program", () => {
             "http-proxy.sh",
             "etcd-snapshot.sh",
             "keeps-its-name.sh",
-            "convert-node.sh",
-            "rotate-keys.sh",
-            "ipv6.sh",
+            ...Object.values(optionalParts).flat(),
             ...scriptFiles().flat(),
         ]);
 
