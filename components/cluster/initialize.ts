@@ -58,7 +58,8 @@ export function initialize(args: PhaseArgs, removalMarker: pulumi.Resource): Ini
     // In a new cluster, finish configuring external etcd now, before `kubeadm init`. In an existing cluster, etcd is
     // updated later, once the pre-upgrade checks have passed.
     const newEtcd = exists ? [] : (etcd?.settle([]) ?? []);
-    const ready = [...nodes.map(({ prepared }) => prepared), ...first.keys, ...sent, ...newEtcd];
+    // `kubeadm init` starts pods, and with dual stack it fails unless the sysctls have enabled IPv6 forwarding.
+    const ready = [...nodes.map(({ prepared }) => prepared), ...first.keys, ...first.sysctls, ...sent, ...newEtcd];
     const record =
         exists && args.wasObserved === true
             ? adoptionRecord(args)

@@ -57,7 +57,7 @@ export class Node extends pulumi.ComponentResource {
     /** The resources that give this node the keys for encrypting Secrets. Empty if encryption is off. */
     readonly keys: readonly pulumi.Resource[];
     /** The resources that set kernel parameters; empty if none are configured. */
-    private readonly sysctls: readonly pulumi.Resource[];
+    readonly sysctls: readonly pulumi.Resource[];
     /** The resource that runs settle.sh, which applies the node's configuration. Set by `join()`. */
     settled?: RemoteScript;
     /** The last step of a join or an update, which waits until this node is a Ready cluster member. Set by `join()`. */

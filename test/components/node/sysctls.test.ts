@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { gunzipSync } from "node:zlib";
 import { bastionKeyOf } from "../../support/awsOutputs";
+import { dualStackSubnets } from "../../support/dualStack";
 import { hostsOf } from "../../support/hosts";
 import { mockCluster } from "../../support/mockCluster";
 import type { MockPulumi } from "../../support/mockPulumi";
@@ -42,6 +43,19 @@ describe("the sysctls step", () => {
 
         assert.ok(options.dependsOn.some((urn) => urn.endsWith("::worker-1-sysctls")));
     });
+
+    const beforeInit = [
+        { title: "names", settings: { sysctls }, step: "sysctls" },
+        { title: "globs", settings: { sysctls: { "net.ipv4.conf.*.rp_filter": 0 } }, step: "sysctls-globs" },
+        { title: "the IPv6 forwarding of dual stack", settings: dualStackSubnets, step: "sysctls" },
+    ];
+    for (const { title, settings, step } of beforeInit) {
+        it(`sets ${title} on the first control plane before kubeadm init`, async () => {
+            const { options } = await (await mockCluster(settings)).resource("dev-init");
+
+            assert.ok(options.dependsOn.some((urn) => urn.endsWith(`::control-plane-1-${step}`)));
+        });
+    }
 
     it("reverts nothing on a machine that is deleted, but does on one that is reset", async () => {
         const local = await (await mockCluster({ sysctls })).resource("worker-1-sysctls");
