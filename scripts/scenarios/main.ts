@@ -1,9 +1,11 @@
 import { Command, Option } from "commander";
 import { execa } from "execa";
 import { didYouMean } from "../../base/names";
+import { isOnPath } from "../../cli/stack/pulumiHome";
 import { reducedCoverage } from "./coverage";
 import { removeLeftovers } from "./leftovers";
 import { carryOver, pendingScenarios, readResults, recordFile, saveResults, stateOf } from "./record";
+import { missingPrograms } from "./requirements";
 import { runPending } from "./runPending";
 import { readScenarios, type Scenario } from "./scenarios";
 
@@ -36,6 +38,7 @@ async function main(names: readonly string[], options: Options): Promise<void> {
         }
         saveResults(carryOver(select(names), readResults(), options.unaffected));
     } else if (!options.list) {
+        requirePrograms(pendingScenarios(select(names), readResults()).map(({ name }) => name));
         await runPending(select(names), { run: (group) => run(group, options), results: readResults });
     }
     report(select(names));
@@ -47,6 +50,15 @@ function select(names: readonly string[]): Scenario[] {
     const find = (name: string): Scenario =>
         all[known.indexOf(name)] ?? program.error(`unknown scenario ${name}; ${didYouMean(name, known, "see --list")}`);
     return names.length === 0 ? all : [...new Set(names)].map(find);
+}
+
+function requirePrograms(names: readonly string[]): void {
+    const missing = missingPrograms(names, isOnPath);
+    if (missing.length > 0) {
+        program.error(
+            ["install these programs first, or name only scenarios that need none:", ...missing].join("\n  "),
+        );
+    }
 }
 
 async function run(names: readonly string[], options: Options): Promise<void> {
