@@ -1,21 +1,23 @@
 import assert from "node:assert/strict";
 import { defaultKubernetes } from "../../../../base/kubernetes";
 import { shortenCertificate } from "../../support/certificates";
-import { change, isSettled, underTraffic } from "../../support/change";
+import { addonsAreRolledOut, change, isSettled, underTraffic } from "../../support/change";
 import { controlPlanes, localCluster } from "../../support/clusters";
 import { run } from "../../support/command";
 import { allMembersVote, members } from "../../support/externalEtcd";
 import { killedAt } from "../../support/interrupted";
 import { isHealthyWith, statusOf, wrong } from "../../support/status";
 import { dataOf, lose, restore, write } from "../../support/restores";
+import { underWorkload } from "../../support/workload";
 
 const from = "1.36.4";
 const to = defaultKubernetes;
+const nodes = [...controlPlanes, "worker-1", "worker-2"];
 
 const cluster = localCluster("e2e-years", 251, {
     kubernetesVersion: from,
     controlPlaneNodes: 3,
-    workerNodes: 1,
+    workerNodes: 2,
 });
 
 const externalEtcd = localCluster("e2e-years-etcd", 252, {
@@ -32,7 +34,8 @@ describe("external etcd", () => {
 
     after(() => externalEtcd.stop());
 
-    for (const year of years) {
+    // The scenario `externalEtcd` covers a single replacement.
+    for (const year of years.length > 1 ? years : []) {
         const member = inTurn(members, year);
 
         it(`replaces ${member}, whose machine is dead, in year ${year}`, async () => {
@@ -46,34 +49,42 @@ describe("external etcd", () => {
 });
 
 for (const year of years) {
-    describe(`a cluster in year ${year}`, () => {
+    describe(`a cluster in year ${year}`, function () {
+        this.timeout(1_800_000);
         const [replaced, renewed] = [inTurn(controlPlanes, year), inTurn(controlPlanes, year + 1)];
+        const kept = nodes.filter((node) => node !== replaced && node !== "worker-2");
         let snapshot = "";
 
         before(() => cluster.isStarted());
 
-        it("adds a worker", async () => {
-            await change(cluster, { workerNodes: 2 }, { machines: ["worker-2"], clusterSteps: ["declare"] });
-
-            assert.deepEqual(await cluster.readyNodes(), [...controlPlanes, "worker-1", "worker-2"]);
-        });
-
-        it("resumes an update whose engine was killed while removing that worker", async () => {
-            await underTraffic(cluster.api, 5, async () => {
-                cluster.configure({ workerNodes: 1 });
-                await killedAt(cluster, ["delete worker-2-admit", 500]);
-                await cluster.start().succeeds();
-            });
+        it("resumes an update whose engine was killed while removing a worker", async () => {
+            await losesNoRequest(kept, () =>
+                underTraffic(cluster.api, 5, async () => {
+                    cluster.configure({ workerNodes: 1, replace: undefined });
+                    await killedAt(cluster, ["delete worker-2-admit", 500]);
+                    await cluster.start().succeeds();
+                }),
+            );
 
             await isSettled(cluster);
             assert.deepEqual(await cluster.readyNodes(), [...controlPlanes, "worker-1"]);
         });
 
-        it(`replaces ${replaced}`, async () => {
-            await change(cluster, { replace: [replaced] }, { machines: [replaced] });
+        it("adds a worker", async () => {
+            await losesNoRequest(kept, () =>
+                change(cluster, { workerNodes: 2 }, { machines: ["worker-2"], clusterSteps: ["declare"] }),
+            );
 
-            await isHealthyWith(cluster, controlPlanes);
+            assert.deepEqual(await cluster.readyNodes(), nodes);
         });
+
+        for (const node of [replaced, "worker-2"]) {
+            it(`replaces ${node}`, async () => {
+                await losesNoRequest(kept, () => change(cluster, { replace: [node] }, { machines: [node] }));
+
+                await isHealthyWith(cluster, controlPlanes);
+            });
+        }
 
         it("reports a certificate that expires soon in `status`", async () => {
             await shortenCertificate(cluster, renewed, 21);
@@ -90,10 +101,8 @@ for (const year of years) {
         it("applies a changed API server flag, and renews that certificate", async () => {
             const flag = `${500 + year}`;
 
-            await change(
-                cluster,
-                { apiServerExtraArgs: { "max-requests-inflight": flag } },
-                { machines: controlPlanes },
+            await losesNoRequest(kept, () =>
+                change(cluster, { apiServerExtraArgs: { "max-requests-inflight": flag } }, { machines: controlPlanes }),
             );
 
             for (const machine of controlPlanes) {
@@ -112,9 +121,10 @@ for (const year of years) {
         });
 
         it(`is upgraded from ${from} to ${to}`, async () => {
-            const machines = [...controlPlanes, "worker-1"];
+            const expected = { machines: nodes, clusterSteps: ["kubectl", "upgrade-gate"] };
 
-            await change(cluster, { kubernetesVersion: to }, { machines, clusterSteps: ["kubectl", "upgrade-gate"] });
+            // The workload is a DaemonSet, so it keeps running on drained nodes.
+            await losesNoRequest(nodes, () => change(cluster, { kubernetesVersion: to }, expected));
 
             await isHealthyWith(cluster, controlPlanes);
         });
@@ -131,6 +141,15 @@ for (const year of years) {
             assert.deepEqual([data.includes(`year-${year}`), data.includes("lost")], [true, false]);
         });
     });
+}
+
+/** Asserts that no DNS lookup, Service call or NodePort call of a workload on `hosts` fails during an update. */
+async function losesNoRequest(hosts: readonly string[], update: () => Promise<void>): Promise<void> {
+    const failed = await underWorkload(cluster, hosts, async () => {
+        await update();
+        await addonsAreRolledOut(cluster);
+    });
+    assert.equal(failed, 0);
 }
 
 /** Picks a name round-robin by year. */
