@@ -82,6 +82,11 @@ leftovers() {
 
 # terminate INSTANCE...: terminates these EC2 instances and waits until they are gone.
 terminate() {
+  local id
+  # Control planes have termination protection. A failure is ignored here, since Spot Instances lack that attribute.
+  for id; do
+    aws ec2 modify-instance-attribute --instance-id "$id" --no-disable-api-termination || true
+  done
   aws ec2 terminate-instances --instance-ids "$@" >/dev/null && aws ec2 wait instance-terminated --instance-ids "$@"
 }
 

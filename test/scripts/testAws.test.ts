@@ -171,6 +171,23 @@ describe("npm run test:aws", () => {
         assert.deepEqual([...new Set(testAws(consent).stdout.match(/^terminating .*/gm))], ["terminating i-2"]);
     });
 
+    it("turns off termination protection before it terminates instances, although a Spot Instance rejects that", () => {
+        awsAnswers("modify-instance-attribute) [[ $4 != i-spot ]] || exit 254 ;;");
+
+        const { status } = spawnSync("bash", ["-c", "source scripts/test-aws/account.sh; terminate i-spot i-2"], {
+            cwd: folder,
+            env: { PATH: [join(folder, "bin"), process.env["PATH"]].join(delimiter), HOME: folder, FOLDER: folder },
+        });
+
+        assert.equal(status, 0);
+        assert.deepEqual(calls(), [
+            "aws ec2 modify-instance-attribute --instance-id i-spot --no-disable-api-termination",
+            "aws ec2 modify-instance-attribute --instance-id i-2 --no-disable-api-termination",
+            "aws ec2 terminate-instances --instance-ids i-spot i-2",
+            "aws ec2 wait instance-terminated --instance-ids i-spot i-2",
+        ]);
+    });
+
     function awsAnswers(cases: string): void {
         stub("aws", `case $2 in ${cases} get-caller-identity) echo 111122223333 ;; esac`);
     }

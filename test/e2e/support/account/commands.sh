@@ -34,7 +34,13 @@ aws() {
   *describe-instances*) ids Instance.* ;;
   *describe-volumes*ebs.csi*) ids Volume.* ;;
   *describe-vpcs*) for each in *; do [[ $each == @(Instance|Volume).* ]] || echo "$each"; done ;;
-  *terminate-instances* | *delete-volume*) for each in "${@:4}"; do rm ./*."$each"; done ;;
+  *--no-disable-api-termination) sed --in-place 's/"disableApiTermination":true/"disableApiTermination":false/' Instance."$4" ;;
+  *terminate-instances* | *delete-volume*)
+    for each in "${@:4}"; do
+      ! grep --quiet '"disableApiTermination":true' ./*."$each" || ! echo "OperationNotPermitted: $each" >&2 || exit 254
+      rm ./*."$each"
+    done
+    ;;
   esac
 }
 
