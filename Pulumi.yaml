@@ -230,7 +230,7 @@ config:
     description: pulumi up renews kubeadm's certificates if they expire within this many days (1 to 300); for example 90
     default: 90
   etcdSnapshots:
-    description: "Scheduled snapshots on each etcd member: every is the interval (5m to 24h, or never), and keep is how many are kept (1 to 1000, including unscheduled snapshots); for example {every: 6h, keep: 28}"
+    description: "Scheduled snapshots on each etcd member: every is the interval (5m, 10m, 15m, 20m, 30m, 1h, 2h, 3h, 4h, 6h, 8h, 12h, 24h or never), and keep is how many are kept (1 to 1000, including unscheduled snapshots); for example {every: 6h, keep: 28}"
     default:
       every: 6h
       keep: 28

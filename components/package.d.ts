@@ -157,9 +157,9 @@ export interface KubeadmClusterArgs {
     kubeProxy?: pulumi.Input<Record<string, any>>;
     /**
      * Mode of kube-proxy: `nftables`, `iptables`, `auto`, or `none` to run without kube-proxy. `auto` chooses
-     * once, when the cluster is created: nftables if the first control plane supports it, otherwise iptables.
-     * `none` is for a pod network that replaces kube-proxy, and requires `cni: cilium` or `cni: none`. After
-     * switching to `none`, reboot the machines to clear kube-proxy's rules.
+     * once, when the cluster is created: nftables from Kubernetes 1.37 if the first control plane supports it,
+     * otherwise iptables. `none` is for a pod network that replaces kube-proxy, and requires `cni: cilium` or
+     * `cni: none`. After switching to `none`, reboot the machines to clear kube-proxy's rules.
      * @default auto
      */
     kubeProxyMode?: pulumi.Input<string>;
@@ -311,7 +311,7 @@ export interface KubeadmClusterArgs {
     registryLogins?: pulumi.Input<Record<string, any>>;
     /**
      * HTTP proxy through which machines download binaries, packages and images. A URL with credentials must be set
-     * as a secret.
+     * as a secret. Not supported with autoscaling pools.
      */
     httpProxy?: pulumi.Input<string>;
     /**
@@ -329,9 +329,9 @@ export interface KubeadmClusterArgs {
      */
     renewCertificatesBefore?: pulumi.Input<number>;
     /**
-     * Scheduled snapshots on each etcd member: `every` is the interval (5m to 24h, or `never`), and `keep` is how
-     * many are kept (1 to 1000, including unscheduled snapshots). The fields `to`, `endpoint`, `region` and `ca`
-     * configure S3 uploads.
+     * Scheduled snapshots on each etcd member: `every` is the interval (5m, 10m, 15m, 20m, 30m, 1h, 2h, 3h, 4h,
+     * 6h, 8h, 12h, 24h or `never`), and `keep` is how many are kept (1 to 1000, including unscheduled snapshots).
+     * The fields `to`, `endpoint`, `region` and `ca` configure S3 uploads.
      * @default {every: 6h, keep: 28}
      */
     etcdSnapshots?: pulumi.Input<Record<string, any>>;

@@ -268,9 +268,9 @@ export const clusterKeys = {
     },
     /**
      * Mode of kube-proxy: `nftables`, `iptables`, `auto`, or `none` to run without kube-proxy. `auto` chooses
-     * [once](hosts.md#firewalls), when the cluster is created: nftables if the first control plane supports it,
-     * otherwise iptables. `none` is for a pod network that replaces kube-proxy, and requires `cni: cilium` or
-     * `cni: none`. After switching to `none`, reboot the machines to clear kube-proxy's rules.
+     * [once](hosts.md#firewalls), when the cluster is created: nftables from Kubernetes 1.37 if the first control plane
+     * supports it, otherwise iptables. `none` is for a pod network that replaces kube-proxy, and requires `cni: cilium`
+     * or `cni: none`. After switching to `none`, reboot the machines to clear kube-proxy's rules.
      */
     kubeProxyMode: {
         type: "text",
@@ -478,7 +478,7 @@ export const clusterKeys = {
     registryLogins: { type: "map of logins", read: registryLogins, default: {}, secret: true },
     /**
      * HTTP proxy through which machines download binaries, packages and images. A URL with credentials must be set as a
-     * secret. See [closed networks](closed-networks.md#a-proxy).
+     * secret. Not supported with autoscaling pools. See [closed networks](closed-networks.md#a-proxy).
      */
     httpProxy: {
         type: "URL",
@@ -507,9 +507,10 @@ export const clusterKeys = {
     /** `pulumi up` renews kubeadm's certificates if they expire within this many days (1 to 300). */
     renewCertificatesBefore: { type: "number", read: wholeNumber, default: 90 },
     /**
-     * Scheduled snapshots on each etcd member: `every` is the interval (5m to 24h, or `never`), and `keep` is how many
-     * are kept (1 to 1000, including unscheduled snapshots). See [snapshots](tasks/backup-and-restore.md). The fields
-     * `to`, `endpoint`, `region` and `ca` configure [S3 uploads](tasks/s3.md).
+     * Scheduled snapshots on each etcd member: `every` is the interval (5m, 10m, 15m, 20m, 30m, 1h, 2h, 3h, 4h, 6h, 8h,
+     * 12h, 24h or `never`), and `keep` is how many are kept (1 to 1000, including unscheduled snapshots). See
+     * [snapshots](tasks/backup-and-restore.md). The fields `to`, `endpoint`, `region` and `ca` configure
+     * [S3 uploads](tasks/s3.md).
      */
     etcdSnapshots: { type: "map", read: etcdSnapshots, default: etcdSnapshots({}) },
     /** The `accessKeyId` and `secretAccessKey` that machines use to upload etcd snapshots to S3. */
