@@ -7,13 +7,11 @@ const yamlTrue = /^(true|yes|y|on)$/i;
 
 /** Whether the user's kubelet settings or patches configure the kubelet's serving certificate. */
 export function setsServingCertificate(kubelet: object, patches: Readonly<Record<string, string>> = {}): boolean {
-    return [JSON.stringify(kubelet), ...patchesOf("kubeletconfiguration", patches)]
-        .flatMap(assignmentsIn)
-        .some(
-            ([field, value]) =>
-                ["tlsCertFile", "tlsPrivateKeyFile"].includes(field) ||
-                (field === "serverTLSBootstrap" && yamlTrue.test(String(value))),
-        );
+    return [...Object.entries(kubelet), ...patchesOf("kubeletconfiguration", patches).flatMap(assignmentsIn)].some(
+        ([field, value]) =>
+            ["tlsCertFile", "tlsPrivateKeyFile"].includes(field) ||
+            (field === "serverTLSBootstrap" && yamlTrue.test(String(value))),
+    );
 }
 
 /**

@@ -70,7 +70,8 @@ const kubeProxy: Component = {
 /** Validates the cluster-wide and per-pool kubelet settings. Reports invalid fields and conflicts between fields. */
 export function kubeletRules(config: ClusterConfig): string[] {
     const version = config.kubernetesVersion;
-    const patched = new Map(patchesOf("kubeletconfiguration", config.patches).flatMap(assignmentsIn));
+    const assignments = patchesOf("kubeletconfiguration", config.patches).flatMap(assignmentsIn);
+    const patched = new Set(assignments.map(([field]) => field));
     const flags = kubeletFlagsOf(config);
     const combined = (layers: readonly Fields[]): string[] =>
         combinationProblems(
