@@ -121,12 +121,12 @@ export class Workload {
     }
 }
 
-/** Runs `work` with a workload on these nodes. Logs a summary and returns the number of failed calls. */
+/** Runs `work` with a workload on these nodes. Logs a summary, and asserts that no call failed. */
 export async function underWorkload(
     cluster: LocalCluster,
     nodes: readonly string[],
     work: () => Promise<unknown>,
-): Promise<number> {
+): Promise<void> {
     const workload = await Workload.start(cluster, nodes);
     await work();
     const calls = await workload.stop(nodes);
@@ -137,7 +137,10 @@ export async function underWorkload(
         const sum = `${failed} of ${all} failed, longest gap ${(lengthOf(longestGap) / 1000).toFixed(1)} s`;
         console.log(`      ${use}: ${[sum, ...calls[use].firstFailures].join("; ")}`);
     }
-    return uses.reduce((sum, use) => sum + calls[use].failed, 0);
+    assert.deepEqual(
+        uses.filter((use) => calls[use].failed > 0),
+        [],
+    );
 }
 
 function reportOf(callers: ReadonlyMap<string, readonly Call[]>): Report {
