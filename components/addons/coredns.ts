@@ -8,9 +8,16 @@ import { addonTolerations } from "./tolerations";
 const file = "corednsdeployment#own+strategic.yaml";
 
 /**
- * A kubeadm patch that keeps cluster DNS available when a node fails: the CoreDNS pods run on different nodes, and are
- * evicted quickly from a failed node. The spread constraint is omitted if the user's patches define their own, or if
- * the cluster is configured with a single node.
+ * On SIGTERM, CoreDNS closes its readiness port and answers queries for 5 s more. The probe must fail within that time:
+ * only then does kube-proxy delete the pod's conntrack entries, which direct queries from reused source ports to it.
+ * The long timeout keeps a pod that is merely slow ready for 30 s.
+ */
+export const corednsReadinessProbe = { periodSeconds: 1, timeoutSeconds: 15, failureThreshold: 2 };
+
+/**
+ * A kubeadm patch that keeps cluster DNS available when a pod stops or a node fails. The CoreDNS pods run on different
+ * nodes, and are evicted quickly from a failed node. The spread constraint is omitted if the user's patches define
+ * their own, or if the cluster is configured with a single node.
  */
 export function corednsPatch(
     patches: Readonly<Record<string, string>>,
@@ -20,8 +27,12 @@ export function corednsPatch(
     const isSpread = Object.entries(patches).some(
         ([name, content]) => name.startsWith("corednsdeployment") && content.includes("topologySpreadConstraints"),
     );
-    // A patch replaces the whole list of tolerations, so this list repeats kubeadm's.
-    const spec = { tolerations, ...(isSpread || hasOneNode ? {} : { topologySpreadConstraints: [onDifferentNodes] }) };
+    const spec = {
+        containers: [{ name: "coredns", readinessProbe: corednsReadinessProbe }],
+        // A patch replaces the whole list of tolerations, so this list repeats kubeadm's.
+        tolerations,
+        ...(isSpread || hasOneNode ? {} : { topologySpreadConstraints: [onDifferentNodes] }),
+    };
     return { [file]: yamlDocument({ spec: { template: { spec } } }) };
 }
 

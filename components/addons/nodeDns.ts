@@ -1,4 +1,5 @@
 import { yamlDocument } from "../../base/yamlDocument";
+import { corednsReadinessProbe } from "./coredns";
 
 // `k8s-app` makes the kube-dns Service and users' NetworkPolicies select the per-node CoreDNS pods.
 // `pulumi-kubeadm/dns` distinguishes them from the pods of kubeadm's CoreDNS Deployment.
@@ -31,9 +32,7 @@ const onEachNode = {
             // Request less CPU than kubeadm's CoreDNS pods, because this pod serves only one node.
             // Do not lower the memory request too: every CoreDNS pod caches all Services.
             resources: { requests: { cpu: "25m" } },
-            // Become ready quickly and unready slowly. While this pod is unready, its node depends on other nodes
-            // for DNS.
-            readinessProbe: { periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 6 },
+            readinessProbe: corednsReadinessProbe,
         },
     ],
 };

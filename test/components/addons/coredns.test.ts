@@ -1,11 +1,16 @@
 import assert from "node:assert/strict";
 import { parse } from "yaml";
 import { corednsPatch } from "../../../components/addons/coredns";
+import { corefile } from "../../../components/addons/corefile";
+import { nodeDnsPatch } from "../../../components/addons/nodeDns";
+
+type Probe = Readonly<Record<"periodSeconds" | "timeoutSeconds" | "failureThreshold", number>>;
 
 interface Patch {
     readonly spec: {
         readonly template: {
             readonly spec: {
+                readonly containers: readonly { readonly name: string; readonly readinessProbe: Probe }[];
                 readonly tolerations: readonly Readonly<Record<string, unknown>>[];
                 readonly topologySpreadConstraints?: readonly Readonly<Record<string, unknown>>[];
             };
@@ -38,6 +43,20 @@ describe("corednsPatch", () => {
             { key: "node.kubernetes.io/unreachable", ...dead },
         ]);
     });
+
+    for (const [workload, spec] of [
+        ["Deployment", podSpec({})],
+        ["DaemonSet", (parse(nodeDnsPatch()) as Patch).spec.template.spec],
+    ] as const) {
+        it(`marks a stopping pod of the ${workload} unready 3 s before it exits, and a slow one only after 30 s`, () => {
+            const lameduck = Number(/lameduck (\d+)s/.exec(corefile({ dnsDomain: "cluster.local" }))?.[1]);
+            const probe = spec.containers.find(({ name }) => name === "coredns")?.readinessProbe;
+
+            assert.ok(probe);
+            assert.ok(probe.periodSeconds * probe.failureThreshold <= lameduck - 3);
+            assert.ok(probe.timeoutSeconds * probe.failureThreshold >= 30);
+        });
+    }
 
     it("is applied before the user's own patches", () => {
         const users = ["corednsdeployment.yaml", "corednsdeployment+json.yaml", "corednsdeployment0+merge.json"];

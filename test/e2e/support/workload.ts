@@ -65,11 +65,14 @@ export class Workload {
         this.timer = setInterval(() => this.fromOutside.push(call(url)), 1000 / callsPerSecond).unref();
     }
 
-    /** Deploys to these nodes if needed and starts counting. The external client calls the last node's NodePort. */
-    static async start(cluster: LocalCluster, nodes: readonly string[]): Promise<Workload> {
+    /**
+     * Deploys to these nodes if needed and starts counting. The external client calls the last node's NodePort.
+     * `sourcePorts` limits how many source ports each pod may use.
+     */
+    static async start(cluster: LocalCluster, nodes: readonly string[], sourcePorts?: number): Promise<Workload> {
         const entrance = nodes.at(-1) ?? "";
         await cluster.kubectl(["apply", "--filename", "-"], service());
-        await cluster.kubectl(["apply", "--filename", "-"], pods(await cluster.imageWithShell(), nodes));
+        await cluster.kubectl(["apply", "--filename", "-"], pods(await cluster.imageWithShell(), nodes, sourcePorts));
         await cluster.kubectl(["rollout", "status", `daemonset/${name}`, "--timeout", "120s"]);
         const portPath = "jsonpath={.spec.ports[0].nodePort}";
         const nodePort = await cluster.kubectl(["get", "service", name, "--output", portPath]);
@@ -114,6 +117,10 @@ export class Workload {
         };
     }
 
+    async remove(): Promise<void> {
+        await this.cluster.kubectl(["delete", `daemonset/${name}`, `service/${name}`]);
+    }
+
     private async linesOf(node: string): Promise<string> {
         const path = `jsonpath={.items[?(@.spec.nodeName=="${node}")].metadata.name}`;
         const pod = await this.cluster.kubectl(["get", "pods", "--selector", `app=${name}`, "--output", path]);
@@ -130,7 +137,7 @@ export async function underWorkload(
     const workload = await Workload.start(cluster, nodes);
     await work();
     const calls = await workload.stop(nodes);
-    await cluster.kubectl(["delete", `daemonset/${name}`, `service/${name}`]);
+    await workload.remove();
     for (const use of uses) {
         const { all, failed, longestGap } = calls[use];
         assert.ok(all > 0, `no call of the kind ${use} was made`);
@@ -182,7 +189,7 @@ function service(): unknown {
     return { apiVersion: "v1", kind: "Service", metadata: { name }, spec };
 }
 
-function pods(image: string, nodes: readonly string[]): unknown {
+function pods(image: string, nodes: readonly string[], sourcePorts?: number): unknown {
     const metadata = { name, labels: { app: name } };
     const container = {
         name,
@@ -197,8 +204,13 @@ function pods(image: string, nodes: readonly string[]): unknown {
         { matchExpressions: [{ key: "kubernetes.io/hostname", operator: "In", values: nodes }] },
     ];
     const affinity = { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } };
+    const sysctls =
+        sourcePorts === undefined
+            ? []
+            : [{ name: "net.ipv4.ip_local_port_range", value: `40001 ${40_000 + sourcePorts}` }];
     const spec = {
         affinity,
+        securityContext: { sysctls },
         tolerations: [{ operator: "Exists" }],
         terminationGracePeriodSeconds: 0,
         containers: [container],

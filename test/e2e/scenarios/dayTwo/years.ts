@@ -3,12 +3,12 @@ import { defaultKubernetes } from "../../../../base/kubernetes";
 import { shortenCertificate } from "../../support/certificates";
 import { addonsAreRolledOut, change, isSettled, underTraffic } from "../../support/change";
 import { controlPlanes, localCluster } from "../../support/clusters";
-import { run } from "../../support/command";
+import { pause, run } from "../../support/command";
 import { allMembersVote, members } from "../../support/externalEtcd";
 import { killedAt } from "../../support/interrupted";
 import { isHealthyWith, statusOf, wrong } from "../../support/status";
 import { dataOf, lose, restore, write } from "../../support/restores";
-import { underWorkload } from "../../support/workload";
+import { underWorkload, Workload } from "../../support/workload";
 
 const from = "1.36.4";
 const to = defaultKubernetes;
@@ -56,6 +56,23 @@ for (const year of years) {
         let snapshot = "";
 
         before(() => cluster.isStarted());
+
+        it("restarts CoreDNS while it answers clients that reuse their source ports", async () => {
+            await addonsAreRolledOut(cluster);
+            const workload = await Workload.start(cluster, nodes, 16);
+
+            await cluster.kubectl(["rollout", "restart", "--namespace=kube-system", "deploy/coredns", "ds/node-dns"]);
+            await addonsAreRolledOut(cluster);
+            // The last old pod exits 5 s after the rollout.
+            await pause(9000);
+
+            const { dns } = await workload.stop(nodes);
+            await workload.remove();
+            console.log(`      dns: ${dns.failed} of ${dns.all} failed`);
+            // A lookup is lost if it is in flight when kube-proxy deletes its conntrack entry. Without a timely
+            // deletion, each of the seven old pods loses several.
+            assert.ok(dns.all > 100 && dns.failed <= 2, dns.firstFailures.join("; "));
+        });
 
         it("resumes an update whose engine was killed while removing a worker", async () => {
             await losesNoRequest(kept, () =>
