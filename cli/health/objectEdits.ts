@@ -53,10 +53,18 @@ export function editsOf(
     // Scaling CoreDNS is not drift, because kubeadm preserves its replica count.
     const isManaged = (name: string): boolean =>
         content.test(name) && !unmanaged.test(name) && !(own === "kubeadm" && name === "spec.replicas");
+    // Two managers share a field only while they agree on its value, as when an edit was copied to the configuration.
+    const isShared = (path: readonly string[]): boolean =>
+        managedFields.some(({ manager, fieldsV1 }) => manager === own && hasField(fieldsV1, path));
     return managedFields
         .filter(({ manager }) => manager !== own && allowsEdits !== true)
         .flatMap(({ manager, fieldsV1 = {} }) => leavesOf(fieldsV1).map((path) => ({ manager, path })))
-        .filter(({ path }) => isManaged(fieldName(path)));
+        .filter(({ path }) => isManaged(fieldName(path)) && !isShared(path));
+}
+
+/** Whether a FieldsV1 tree contains a path. The key "." stands for the enclosing map or list item. */
+function hasField(fields: Fields | undefined, [key = ".", ...rest]: readonly string[]): boolean {
+    return fields !== undefined && (key === "." || hasField(fields[key], rest));
 }
 
 /** Formats the path of an edit, as in `spec.containers[coredns].image`. */

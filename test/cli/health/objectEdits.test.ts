@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { editsOf, fieldName, removedFields } from "../../../cli/health/objectEdits";
+import { editsOf, fieldName, type Fields, removedFields } from "../../../cli/health/objectEdits";
 import { objectOf, stubOf } from "../../../cli/stack/ownedObjects";
 import { editedBy } from "../../support/diagnosis";
 
@@ -26,6 +26,31 @@ describe("edits of an object", () => {
             assert.deepEqual(
                 edits.map(({ path }) => fieldName(path)),
                 isEdit ? [field] : [],
+            );
+        });
+    }
+
+    const item = 'k:{"name":"x"}';
+    const ownership: readonly [title: string, applied: Fields, edited: Fields, expected: string[]][] = [
+        ["exclude a value that was applied too", { "f:a": {} }, { "f:a": {} }, []],
+        ["exclude a map that was applied too", { "f:a": { "f:b": {} } }, { "f:a": { ".": {}, "f:b": {} } }, []],
+        ["exclude a list item that was applied too", { [item]: { ".": {} } }, { [item]: { ".": {} } }, []],
+        ["include a field next to a shared one", { "f:a": {} }, { "f:a": {}, "f:b": {} }, ["spec.b"]],
+        ["include an entry of a map that was applied empty", { "f:a": {} }, { "f:a": { "f:b": {} } }, ["spec.a.b"]],
+        ["include an added list item", { 'k:{"name":"y"}': {} }, { [item]: { ".": {} } }, ["spec[x]"]],
+    ];
+    for (const [title, applied, edited, expected] of ownership) {
+        it(title, () => {
+            const managedFields = [
+                { manager: object.manager, fieldsV1: { "f:spec": applied } },
+                { manager: "kubectl", fieldsV1: { "f:spec": edited } },
+            ];
+
+            const edits = editsOf(object, { metadata: { managedFields } });
+
+            assert.deepEqual(
+                edits.map(({ path }) => fieldName(path)),
+                expected,
             );
         });
     }
