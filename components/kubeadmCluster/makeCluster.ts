@@ -16,6 +16,7 @@ import { clusterDataMarker } from "../cluster/restore";
 import { StateRecord } from "../cluster/stateRecord";
 import { trackSteps } from "../machine/remoteScript";
 import { logStepWarnings } from "../machine/stepWarnings";
+import { checkUserDataSize } from "../node/userDataSize";
 import type { MachineRecords, Platform } from "../platforms/platform";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { configWarnings } from "../../config/warnings";
@@ -73,6 +74,7 @@ export interface MadeCluster {
 export async function makeCluster(request: ClusterRequest): Promise<MadeCluster> {
     const { config, last, resources, createPlatform, within } = request;
     const { prefix = "", ...opts } = within ?? {};
+    await checkUserDataSize(config);
     const releases = userReleases(config);
     const {
         before,

@@ -64,9 +64,9 @@ export function userData({ pool, kubelet, prepare, join, sysctls = {} }: UserDat
     // Running instances would not pick up the change, because they read that configuration only when they join.
     const compressed = gzip(`${text}# KubeletConfiguration ${fingerprint(kubelet)}\n`);
     if (compressed.length > limitBytes) {
-        throw new Error(
-            `the user data of pool ${pool.name} has ${compressed.length} bytes, but EC2 allows only ${limitBytes}; ` +
-                "shorten the pool's kubelet or containerd settings, or the patches",
+        throw new pulumi.RunError(
+            `the user data of pool ${pool.name} needs at least ${compressed.length} bytes, but EC2 allows only ${limitBytes}; ` +
+                "shorten registryCas, registryMirrors, sysctls, the kubelet patches, or the kubelet and containerd settings",
         );
     }
     return Buffer.from(compressed).toString("base64");
@@ -84,10 +84,15 @@ function followingScript(script: string): string {
  * The EC2 user data for an auto scaling pool. Its instances run the same scripts as machines that are set up over SSH.
  */
 export function userDataOf(pool: SelfJoiningPool, context: JoiningContext): pulumi.Output<string> {
+    return userDataArgs(pool, context).apply(userData);
+}
+
+/** Collects the values from which `userData` renders a pool's script. */
+export function userDataArgs(pool: SelfJoiningPool, context: JoiningContext): pulumi.Output<UserDataArgs> {
     const node = instanceJoinArgs(pool, context);
     return pulumi
         .output({ prepare: prepareValues(node), join: joinValues(node, pulumi.output(instance.token)) })
-        .apply((values) => userData({ pool, kubelet: context.kubelet, sysctls: context.sysctls, ...values }));
+        .apply((values) => ({ pool, kubelet: context.kubelet, sysctls: context.sysctls, ...values }));
 }
 
 function instanceJoinArgs(
