@@ -107,10 +107,7 @@ describe("npm run test:aws", () => {
         stub("cli-pulumi", `echo '${JSON.stringify({ nodes, sshCommands })}'`);
         stub("ssh", 'printf "%s\\n" "$@" >>ssh-arguments');
 
-        const { status } = spawnSync("bash", ["-c", "source scripts/test-aws/checks.sh; hairpin_works"], {
-            cwd: folder,
-            env: { PATH: [join(folder, "bin"), process.env["PATH"]].join(delimiter), HOME: folder, FOLDER: folder },
-        });
+        const status = callFunction("checks.sh", "hairpin_works");
 
         assert.equal(status, 0);
         assert.match(read("ssh-arguments"), /\nProxyCommand=ssh -W %h:%p admin@bastion\nadmin@first\nbash\n-s\n$/);
@@ -129,10 +126,7 @@ describe("npm run test:aws", () => {
     it("deletes the test pod and its PersistentVolumeClaim when the write fails", () => {
         stub("cli-kubectl", '[[ "$*" != "wait pod/volume-test"* ]] && echo Bound');
 
-        const { status } = spawnSync("bash", ["-c", "source scripts/test-aws/checks.sh; claim_gets_a_volume"], {
-            cwd: folder,
-            env: { PATH: process.env["PATH"], HOME: folder, FOLDER: folder },
-        });
+        const status = callFunction("checks.sh", "claim_gets_a_volume");
 
         assert.equal(status, 1);
         assert.match(read("calls"), /delete pod,persistentvolumeclaim volume-test/);
@@ -174,10 +168,7 @@ describe("npm run test:aws", () => {
     it("turns off termination protection before it terminates instances, although a Spot Instance rejects that", () => {
         awsAnswers("modify-instance-attribute) [[ $4 != i-spot ]] || exit 254 ;;");
 
-        const { status } = spawnSync("bash", ["-c", "source scripts/test-aws/account.sh; terminate i-spot i-2"], {
-            cwd: folder,
-            env: { PATH: [join(folder, "bin"), process.env["PATH"]].join(delimiter), HOME: folder, FOLDER: folder },
-        });
+        const status = callFunction("account.sh", "terminate i-spot i-2");
 
         assert.equal(status, 0);
         assert.deepEqual(calls(), [
@@ -187,6 +178,12 @@ describe("npm run test:aws", () => {
             "aws ec2 wait instance-terminated --instance-ids i-spot i-2",
         ]);
     });
+
+    /** Calls a function of a file in scripts/test-aws with the stubs on PATH, and returns its exit code. */
+    function callFunction(file: string, call: string): number | null {
+        const env = { PATH: [join(folder, "bin"), process.env["PATH"]].join(delimiter), HOME: folder, FOLDER: folder };
+        return spawnSync("bash", ["-c", `source scripts/test-aws/${file}; ${call}`], { cwd: folder, env }).status;
+    }
 
     function awsAnswers(cases: string): void {
         stub("aws", `case $2 in ${cases} get-caller-identity) echo 111122223333 ;; esac`);
