@@ -2,8 +2,8 @@
 # Runs the named day-two e2e scenarios, which are files in test/e2e/scenarios/dayTwo.
 # It first prepares this computer as `npm start` does. The default scenario, `lifeCycle`, is short enough for CI.
 # --all runs every scenario that has not passed with the current source files; see docs/releasing.md.
-#   E2E_KILLS   `killedEngine` and `lostMembers` kill `pulumi up` at various points, then check that a rerun recovers.
-#               E2E_KILLS selects the points: 2 (the default) means the first two, and 4-10 means the fourth to tenth.
+#   E2E_KILLS   `killedEngine`, `lostMembers` and `withoutNodes` kill `pulumi up`, then check that a rerun recovers.
+#               E2E_KILLS selects the kills: 2 (the default) means the first two, and 4-10 means the fourth to tenth.
 #               For `deadMachine`, E2E_KILLS is how often to repeat each test that kills a machine (default 1).
 #   E2E_YEARS   How many years of maintenance the scenario `years` simulates (default 1). Each year includes scaling,
 #               replacing a machine, an upgrade and a restore.

@@ -14,6 +14,14 @@ export async function controlPlanesAre(cluster: LocalCluster, numbers: readonly 
     );
 }
 
+/** Asserts that exactly these workers of the default pool are Ready. */
+export async function workersAre(cluster: LocalCluster, numbers: readonly number[]): Promise<void> {
+    assert.deepEqual(
+        (await cluster.readyNodes()).filter((name) => name.startsWith("worker-")),
+        numbers.map((number) => `worker-${number}`),
+    );
+}
+
 /** Returns the unique identity of a node's machine. */
 export async function machineOf(cluster: LocalCluster, node: string): Promise<string> {
     const path = String.raw`jsonpath={.metadata.annotations.pulumi-kubeadm/machine}`;

@@ -1,22 +1,20 @@
-import assert from "node:assert/strict";
 import { isSettled, underTraffic } from "../../support/change";
 import { controlPlanes } from "../../support/clusters";
 import { waitFor } from "../../support/command";
+import { joinsAfterTokenExpiry } from "../../support/expiredToken";
 import { killed, killedAt, type Moment } from "../../support/interrupted";
 import { survivesKills, type KilledChange } from "../../support/kills";
 import { cluster } from "../../support/dayTwoCluster";
-import { controlPlanesAre } from "../../support/nodes";
+import { controlPlanesAre, workersAre } from "../../support/nodes";
 
 interface ChangeOfNodes extends Omit<KilledChange, "before"> {
     readonly title: string;
-    readonly workers: readonly string[];
 }
 
 const changes: readonly ChangeOfNodes[] = [
     {
         title: "replacing the first control plane",
         change: { replace: ["control-plane-1"] },
-        workers: ["worker-1", "worker-2", "worker-3"],
         moments: [
             ["delete-replaced control-plane-1-admit", 1500],
             ["create-replacement control-plane-1-join", 3000],
@@ -31,26 +29,8 @@ const changes: readonly ChangeOfNodes[] = [
         ],
     },
     {
-        title: "removing a worker",
-        change: { withoutNodes: ["worker-2"] },
-        workers: ["worker-1", "worker-3"],
-        moments: [
-            ["delete worker-2-admit", 100],
-            ["delete worker-2-admit", 1500],
-            ["create-replacement e2e-day2-declare", 300],
-            ["create-replacement worker-rollout", 300],
-            ["delete worker-2-prepare", 10],
-            ["delete worker-2-join", 10],
-            ["delete worker-2-admit", 500],
-            ["delete worker-2-admit", 1000],
-            ["delete worker-2-admit", 3000],
-            ["delete machines-worker-2", 200],
-        ],
-    },
-    {
         title: "replacing all control planes",
         change: { replace: controlPlanes },
-        workers: ["worker-1", "worker-2", "worker-3"],
         moments: [
             ["delete-replaced control-plane-1-admit", 4000],
             ["create-replacement control-plane-2-join", 4000],
@@ -66,20 +46,17 @@ const changes: readonly ChangeOfNodes[] = [
     },
 ];
 
-for (const { title, workers, ...change } of changes) {
+for (const { title, ...change } of changes) {
     describe(`${title}, when the engine is killed`, () => {
-        survivesKills(cluster, { before: { workerNodes: 3 }, ...change }, async () => {
+        survivesKills(cluster, { before: { workerNodes: 1 }, ...change }, async () => {
             await controlPlanesAre(cluster, [1, 2, 3]);
-            assert.deepEqual(
-                (await cluster.readyNodes()).filter((name) => name.startsWith("worker-")),
-                workers,
-            );
+            await workersAre(cluster, [1]);
         });
     });
 }
 
 describe("a control plane replacement that is reverted midway", () => {
-    before(() => cluster.reset());
+    before(() => cluster.reset({ workerNodes: 1 }));
 
     const moments: readonly { title: string; moment: Moment }[] = [
         { title: "makes the control plane a member again", moment: ["delete-replaced control-plane-3-token", 10] },
@@ -100,6 +77,16 @@ describe("a control plane replacement that is reverted midway", () => {
                 waitFor("the Node to be deleted", 120, isGone),
             ),
         );
+    });
+});
+
+describe("a control plane replacement that resumes after its bootstrap token has expired", () => {
+    before(() => cluster.reset({ workerNodes: 1 }));
+
+    it("admits the control plane again", async () => {
+        cluster.configure({ replace: ["control-plane-2"] });
+
+        await joinsAfterTokenExpiry(cluster, "control-plane-2", "create-replacement");
     });
 });
 

@@ -1,11 +1,9 @@
-import assert from "node:assert/strict";
 import { cluster } from "../../support/dayTwoCluster";
-import { controlPlanesAre } from "../../support/nodes";
+import { controlPlanesAre, workersAre } from "../../support/nodes";
 import { type LossyChange, survivesLoss } from "../../support/kills";
 
 interface LossOfNode extends LossyChange {
     readonly title: string;
-    readonly workers: readonly string[];
 }
 
 const losses: readonly LossOfNode[] = [
@@ -15,7 +13,6 @@ const losses: readonly LossOfNode[] = [
         machine: "control-plane-1",
         moment: ["create-replacement control-plane-1-join", 4000],
         flags: ["--replace", "**::machines-control-plane-1"],
-        workers: ["worker-1", "worker-2", "worker-3"],
     },
     {
         title: "a new machine while all control planes are replaced",
@@ -23,26 +20,14 @@ const losses: readonly LossOfNode[] = [
         machine: "control-plane-2",
         moment: ["create-replacement control-plane-2-join", 4000],
         flags: ["--replace", "**::machines-control-plane-2"],
-        workers: ["worker-1", "worker-2", "worker-3"],
-    },
-    {
-        title: "a worker that is being removed",
-        change: { withoutNodes: ["worker-2"] },
-        machine: "worker-2",
-        moment: ["delete worker-2-admit", 500],
-        flags: [],
-        workers: ["worker-1", "worker-3"],
     },
 ];
 
-for (const { title, workers, ...loss } of losses) {
+for (const { title, ...loss } of losses) {
     describe(`permanent loss, mid-update, of ${title}`, () => {
-        survivesLoss(cluster, { ...loss, before: { workerNodes: 3 } }, async () => {
+        survivesLoss(cluster, { ...loss, before: { workerNodes: 1 } }, async () => {
             await controlPlanesAre(cluster, [1, 2, 3]);
-            assert.deepEqual(
-                (await cluster.readyNodes()).filter((name) => name.startsWith("worker-")),
-                workers,
-            );
+            await workersAre(cluster, [1]);
         });
     });
 }

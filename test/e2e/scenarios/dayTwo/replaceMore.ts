@@ -6,7 +6,7 @@ import { cluster } from "../../support/dayTwoCluster";
 import { controlPlanesAre, machineOf } from "../../support/nodes";
 
 describe("the `replace` setting", () => {
-    before(() => cluster.reset());
+    before(() => cluster.reset({ workerNodes: 1 }));
 
     it("replaces all three control planes in one update, one at a time", async () => {
         const before = await Promise.all(controlPlanes.map((node) => machineOf(cluster, node)));

@@ -1,10 +1,16 @@
 import assert from "node:assert/strict";
-import { change, isSettled } from "../../support/change";
-import { cluster } from "../../support/dayTwoCluster";
+import { change } from "../../support/change";
+import { joinsAfterTokenExpiry } from "../../support/expiredToken";
+import type { Moment } from "../../support/interrupted";
+import { survivesKills, survivesLoss } from "../../support/kills";
+import { workersAre } from "../../support/nodes";
+import { cluster } from "../../support/workerCluster";
+
+const removal = { before: { workerNodes: 3 }, change: { withoutNodes: ["worker-2"] } };
 
 describe("a worker listed in withoutNodes", () => {
     before(async () => {
-        await cluster.reset({ workerNodes: 3 });
+        await cluster.reset(removal.before);
         await cluster.kubectl(["apply", "--filename", "-"], await keptPod());
         await cluster.kubectl(["rollout", "status", "deployment/kept", "--timeout", "120s"]);
     });
@@ -31,16 +37,46 @@ describe("a worker listed in withoutNodes", () => {
         await change(cluster, {}, { machines: ["worker-1"] });
 
         assert.ok(!(await cluster.machines()).includes("worker-1"));
-        assert.deepEqual(
-            (await cluster.readyNodes()).filter((name) => name.startsWith("worker-")),
-            ["worker-2", "worker-3"],
-        );
+        await workersAre(cluster, [2, 3]);
     });
 
     it("is added again when its name is removed from the list", async () => {
         await change(cluster, { withoutNodes: [] }, { machines: ["worker-1"], clusterSteps: ["declare"] });
 
-        await isSettled(cluster);
+        await workersAre(cluster, [1, 2, 3]);
+    });
+});
+
+describe("removing a worker, when the engine is killed", () => {
+    const moments: readonly Moment[] = [
+        ["delete worker-2-admit", 100],
+        ["delete worker-2-admit", 1500],
+        [`create-replacement ${cluster.stack}-declare`, 300],
+        ["create-replacement worker-rollout", 300],
+        ["delete worker-2-prepare", 10],
+        ["delete worker-2-join", 10],
+        ["delete worker-2-admit", 500],
+        ["delete worker-2-admit", 1000],
+        ["delete worker-2-admit", 3000],
+        ["delete machines-worker-2", 200],
+    ];
+
+    survivesKills(cluster, { ...removal, moments }, () => workersAre(cluster, [1, 3]));
+});
+
+describe("permanent loss, mid-update, of a worker that is being removed", () => {
+    const moment: Moment = ["delete worker-2-admit", 500];
+
+    survivesLoss(cluster, { ...removal, machine: "worker-2", moment, flags: [] }, () => workersAre(cluster, [1, 3]));
+});
+
+describe("adding a worker, when the update resumes after its bootstrap token has expired", () => {
+    before(() => cluster.reset({ ...removal.before, ...removal.change }));
+
+    it("admits the worker again", async () => {
+        cluster.configure({ withoutNodes: [] });
+
+        await joinsAfterTokenExpiry(cluster, "worker-2", "create");
     });
 });
 

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { change } from "../../support/change";
 import { run } from "../../support/command";
-import { cluster } from "../../support/dayTwoCluster";
 import { machineOf } from "../../support/nodes";
+import { cluster } from "../../support/workerCluster";
 
 const gpu = {
     count: 1,
@@ -34,7 +34,7 @@ describe("a new worker pool and an additional worker", () => {
             { machines: ["gpu-1", "worker-3"], clusterSteps: ["declare"] },
         );
 
-        assert.deepEqual((await cluster.readyNodes()).slice(3), ["gpu-1", "worker-1", "worker-2", "worker-3"].sort());
+        assert.deepEqual(await cluster.readyNodes(), ["control-plane-1", "gpu-1", "worker-1", "worker-2", "worker-3"]);
     });
 
     it("have the labels, the taints and the kubelet's settings of their pool", async () => {
