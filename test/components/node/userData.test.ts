@@ -138,7 +138,7 @@ describe("userDataOf", () => {
 
         await assert.rejects(
             userData({ ...cluster, settings: { patches } }),
-            /the user data of pool gpu needs at least \d+ bytes, but EC2 allows only 16384; shorten .*the kubelet patches/,
+            /the user data of pool gpu needs at least \d+ bytes, but EC2 allows only 16384; shorten registryCas, registryMirrors, sysctls, the kubelet patches, or the kubelet and containerd settings/,
         );
     });
 
