@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { LocalWorkspace, type Stack } from "@pulumi/pulumi/automation";
 import { Pki } from "../../components/pki/pki";
 import { nameOf } from "../e2e/support/events";
+import "./support/isolatedConnections";
 import { requireEngine } from "./support/requireEngine";
 
 const day = 24 * 3600 * 1000;

@@ -6,6 +6,7 @@ import { parse } from "yaml";
 import { textsOf } from "../../support/configOf";
 import "../../support/withoutStackTraces";
 import { engineEnvironment } from "./engineEnvironment";
+import "./isolatedConnections";
 import { standInLog } from "./standInPlugins";
 
 const project = join(__dirname, "../../..");
@@ -43,8 +44,6 @@ export class AwsStacks {
         stack.outputs = () => Promise.resolve({});
         const info = stack.info.bind(stack);
         stack.info = () => info(false);
-        const up = stack.up.bind(stack);
-        stack.up = (options) => up(options).catch((error: unknown) => onlyIfUnreached(error, () => up(options)));
         return stack;
     }
 
@@ -86,15 +85,4 @@ export class AwsStacks {
     remove(): void {
         rmSync(this.folder, { recursive: true, force: true });
     }
-}
-
-/**
- * Programs run in this process, and each engine listens on its own port. If an earlier engine used the same port, gRPC
- * still considers it closed, and the program fails at startup. Retries only in that case.
- */
-function onlyIfUnreached<T>(error: unknown, again: () => Promise<T>): Promise<T> {
-    if (error instanceof Error && error.message.includes("No connection established. Last error: null")) {
-        return again();
-    }
-    throw error;
 }

@@ -12,7 +12,7 @@ export class Engine {
         readonly log: readonly string[],
     ) {}
 
-    static async start(): Promise<Engine> {
+    static async start(address = "127.0.0.1:0"): Promise<Engine> {
         const server = new Server();
         const log: string[] = [];
         server.addService(EngineService, {
@@ -22,7 +22,7 @@ export class Engine {
             },
         });
         const port = await new Promise<number>((resolve, reject) => {
-            server.bindAsync("127.0.0.1:0", ServerCredentials.createInsecure(), (error, bound) => {
+            server.bindAsync(address, ServerCredentials.createInsecure(), (error, bound) => {
                 if (error === null) {
                     resolve(bound);
                 } else {
