@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { parse } from "toml";
+import { defaultImageRepository } from "../../base/imageRepository";
 import { findMinor } from "../../base/kubernetes";
 import { software } from "../../base/software";
 import type { ClusterConfig } from "../clusterConfig";
@@ -81,14 +82,17 @@ const own: Readonly<Record<string, string>> = {
 };
 
 /** The containerd settings that nodes require, by TOML path. The user's TOML may repeat them but not change them. */
-function requiredValues(version: string): Readonly<Record<string, unknown>> {
+function requiredValues(
+    version: string,
+    imageRepository: string = defaultImageRepository,
+): Readonly<Record<string, unknown>> {
     const pause = findMinor(version)?.pauseImage;
     return {
         root: "/var/lib/containerd",
         state: "/run/containerd",
         "plugins.io.containerd.server.v1.grpc.address": "/run/containerd/containerd.sock",
         "plugins.io.containerd.cri.v1.images.registry.config_path": "/etc/containerd/certs.d",
-        "plugins.io.containerd.cri.v1.images.pinned_images.sandbox": `registry.k8s.io/pause:${pause ?? ""}`,
+        "plugins.io.containerd.cri.v1.images.pinned_images.sandbox": `${imageRepository}/pause:${pause ?? ""}`,
         "plugins.io.containerd.cri.v1.runtime.cni.bin_dirs": ["/opt/cni/bin"],
         "plugins.io.containerd.cri.v1.runtime.cni.conf_dir": "/etc/cni/net.d",
         "plugins.io.containerd.cri.v1.runtime.containerd.runtimes.runc.options.SystemdCgroup": true,
@@ -99,8 +103,13 @@ function requiredValues(version: string): Readonly<Record<string, unknown>> {
  * Rejects unknown keys and plugins in the containerd TOML, and settings that pulumi-kubeadm controls. The fields inside
  * a plugin are checked later, on the machine.
  */
-export function containerdRules({ containerd, workerPools, kubernetesVersion }: ClusterConfig): string[] {
-    const required = requiredValues(kubernetesVersion);
+export function containerdRules({
+    containerd,
+    workerPools,
+    kubernetesVersion,
+    imageRepository,
+}: ClusterConfig): string[] {
+    const required = requiredValues(kubernetesVersion, imageRepository);
     return [
         ...problems("containerd", containerd, required),
         ...Object.entries(workerPools).flatMap(([pool, settings]) =>

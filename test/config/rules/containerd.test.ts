@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { findMinor } from "../../../base/kubernetes";
+import { software } from "../../../base/software";
 import { configOf, problemsOf } from "../../support/configOf";
 
 const nvidia = `
@@ -73,6 +75,22 @@ describe("settings of containerd", () => {
             assert.deepEqual(others, []);
         });
     });
+
+    for (const [imageRepository, pinned, isAccepted] of [
+        [undefined, "registry.k8s.io", true],
+        [undefined, "registry.example.com/k8s", false],
+        ["registry.example.com/k8s", "registry.example.com/k8s", true],
+        ["registry.example.com/k8s", "registry.k8s.io", false],
+    ] as const) {
+        it(`${isAccepted ? "accept" : "refuse"} the pause image of ${pinned} with imageRepository ${imageRepository ?? "unset"}`, () => {
+            const image = `${pinned}/pause:${findMinor(software.kubernetes)?.pauseImage ?? ""}`;
+            const containerd = `[plugins."io.containerd.cri.v1.images".pinned_images]\nsandbox = "${image}"`;
+
+            const problems = problemsOf({ containerd, ...(imageRepository && { imageRepository }) });
+
+            assert.match(problems.join(), isAccepted ? /^$/ : /^containerd: \S+sandbox is set automatically/);
+        });
+    }
 
     it("name the pool in an error about a pool", () => {
         assert.deepEqual(problemsOf({ workerPools: { gpu: { count: 1, containerd: "version = 2" } } }), [
