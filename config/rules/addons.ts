@@ -3,11 +3,13 @@ import { builtInAddons, orderedEntries } from "../addons";
 import type { ClusterConfig } from "../clusterConfig";
 
 /** Config keys that must not contain secrets, because previews and the state show their values in plain text. */
-export const publicAddonKeys = ["charts", "manifests", "traefik"] as const;
+export const publicAddonKeys = ["charts", "manifests", "traefik", "ciliumValues"] as const;
 
 export function secretInPublicKey(key: (typeof publicAddonKeys)[number]): string {
     const advice =
-        key === "traefik" ? "use only non-secret values" : "move the secret to addonSecrets (docs/charts.md#secrets)";
+        key === "charts" || key === "manifests"
+            ? "move the secret to addonSecrets (docs/charts.md#secrets)"
+            : "use only non-secret values";
     return `${key}: contains a secret, but this key's value appears in plain text in previews and the state; ${advice}`;
 }
 

@@ -68,6 +68,15 @@ describe("KubeadmCluster", () => {
         );
     });
 
+    it("refuses a secret among Cilium's values", async () => {
+        const ciliumValues = { tls: { ca: { key: pulumi.secret("hunter2") } } };
+
+        await assert.rejects(
+            refuseSecretAddons("prod", { ...args, ciliumValues }),
+            /ciliumValues: contains a secret.*use only non-secret values/,
+        );
+    });
+
     it("registers the secret output `access` for the CLI, and `apiServer` for the policy pack, but not as fields", async () => {
         await engineWith({});
         const cluster = new Watched("prod", { ...args, kubernetesVersion: "1.36.1", encryptionKeyVersion: 1 });
