@@ -30,7 +30,10 @@ export async function withKubectl<T>(
         // Use the saved kubeconfig unless it needs an SSH tunnel, because reading the credentials from Pulumi is
         // slower.
         if (saved !== "" && !(mayHaveBastion && pointsAtLoopback(saved))) {
-            return action(findKubectl(kubernetesVersion || software.kubernetes), ["--kubeconfig", file]);
+            return action(findKubectl(kubernetesVersion || versionInLocalState(stack) || software.kubernetes), [
+                "--kubeconfig",
+                file,
+            ]);
         }
     }
     beforePulumi?.(stack);
@@ -47,6 +50,16 @@ export async function withKubectl<T>(
             ...(server === undefined ? [] : ["--server", server]),
         ]);
     });
+}
+
+/** The running Kubernetes version according to `.state/STACK`; empty if the state is elsewhere or unreadable. */
+function versionInLocalState(stack: Stack): string {
+    try {
+        return readSummary(stack).kubernetesVersion;
+    } catch {
+        // A damaged state must not block access to the cluster.
+        return "";
+    }
 }
 
 /**

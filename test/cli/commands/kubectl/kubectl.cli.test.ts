@@ -4,6 +4,7 @@ import { join } from "node:path";
 import {
     checkoutWithCluster,
     exportedComponent,
+    exportedProgram,
     exportedState,
     inShop,
     outputsWithAccess,
@@ -33,23 +34,31 @@ describe("pulumi-kubeadm kubectl", () => {
         ]);
     });
 
-    it("prefers the cached binary of the stack's version, then the newest cached one", () => {
-        const architecture = process.arch === "arm64" ? "arm64" : "amd64";
-        for (const version of ["1.36.9", "1.36.10"]) {
+    const running = exportedProgram({ facts: { kubernetesVersion: "1.36.9" } });
+    for (const [title, configured, state, expected] of [
+        ["the configured version", "1.36.9", "", "1.36.9"],
+        ["the running version if none is configured", "", running, "1.36.9"],
+        ["the newest version if the configured one is missing", "1.37.1", "", "1.36.10"],
+        ["the newest version if the state is damaged", "", running.slice(0, 40), "1.36.10"],
+    ] as const) {
+        it(`uses the cached binary of ${title}`, () => {
+            const architecture = process.arch === "arm64" ? "arm64" : "amd64";
+            for (const version of ["1.36.9", "1.36.10"]) {
+                folder.write(
+                    `cache/mirror/dl.k8s.io/release/v${version}/bin/linux/${architecture}/kubectl`,
+                    `#!/bin/sh\necho ${version}\n`,
+                );
+            }
+            folder.write(".state/dev/kubeconfig", "saved");
+            folder.write(".state/dev/backend/.pulumi/stacks/pulumi-kubeadm/dev.json", state);
             folder.write(
-                `cache/mirror/dl.k8s.io/release/v${version}/bin/linux/${architecture}/kubectl`,
-                `#!/bin/sh\necho ${version}\n`,
+                "Pulumi.dev.yaml",
+                configured && `config:\n  pulumi-kubeadm:kubernetesVersion: ${configured}\n`,
             );
-        }
-        folder.write(".state/dev/kubeconfig", "saved");
 
-        const used = ["1.36.9", "1.37.1"].map((version) => {
-            folder.write("Pulumi.dev.yaml", `config:\n  pulumi-kubeadm:kubernetesVersion: ${version}\n`);
-            return folder.bash("pulumi-kubeadm kubectl version").stdout;
+            assert.equal(folder.bash("pulumi-kubeadm kubectl version").stdout, `${expected}\n`);
         });
-
-        assert.deepEqual(used, ["1.36.9\n", "1.36.10\n"]);
-    });
+    }
 
     it("uses the chosen cluster of another project, and removes its kubeconfig", () => {
         const clusters = ["east", "west"].map((name) =>
