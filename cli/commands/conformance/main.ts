@@ -7,7 +7,7 @@ import type { SourceOptions } from "../../setup/sourceOptions";
 import type { Cluster } from "../../stack/cluster";
 import { displayPath, resultsFolder } from "../../stack/clusterFiles";
 import { nodesOf } from "../../stack/described";
-import { openCluster, summarizeCluster } from "../../stack/openCluster";
+import { openWithInventory, summarizeCluster } from "../../stack/openCluster";
 import type { Stack } from "../../stack/stack";
 import { withTunnel } from "../../stack/tunnel";
 import { runParts } from "./parts";
@@ -23,7 +23,7 @@ interface Options extends Request, SourceOptions {
 
 /** Runs the suite, prints a summary, and returns the exit code. */
 export async function runConformance(stack: Stack, options: Options): Promise<number> {
-    const opened = await openCluster(stack);
+    const opened = await openWithInventory(stack);
     const { cluster, described, keyFolder } = opened;
     const refusal = refusalOf(options, described);
     if (refusal !== undefined) {

@@ -1,3 +1,4 @@
+import { acceptsPods } from "../../../config/addons";
 import { type Described, nodesOf } from "../../stack/described";
 
 export interface Request {
@@ -11,7 +12,10 @@ export interface Request {
 /** Returns an error message if the conformance suite cannot run with these options on this cluster. */
 export function refusalOf({ parallel, whole, only, yes }: Request, described: Described): string | undefined {
     const nodes = nodesOf(described);
-    const workers = nodes.filter(({ role }) => role === "worker");
+    const schedulable = nodes.filter(({ name, role }) => {
+        const taints = described.inventory?.nodes.get(name)?.taints;
+        return role === "worker" || (taints !== undefined && acceptsPods(taints));
+    });
     if (!/^[1-9]\d?$/.test(parallel)) {
         return `--parallel is "${parallel}"; it must be a number from 1 to 99`;
     }
@@ -21,7 +25,7 @@ export function refusalOf({ parallel, whole, only, yes }: Request, described: De
     if (new Set(nodes.map(({ version }) => version)).size !== 1) {
         return "the nodes have different versions of Kubernetes; complete the upgrade first";
     }
-    if ((workers.length || nodes.length) < 2 && described.autoscalingPools.length === 0) {
+    if ((schedulable.length || nodes.length) < 2 && described.autoscalingPools.length === 0) {
         return "the suite needs two schedulable nodes, and the cluster has one; set workerNodes to 2 or more";
     }
     return yes

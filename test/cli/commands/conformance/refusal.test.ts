@@ -6,12 +6,19 @@ describe("a request for conformance", () => {
     const fixed = (...counts: [number, number]) => ({ ...describedCluster(...counts), autoscalingPools: [] });
     const usual = fixed(3, 2);
     const machines = usual.machines.map((each) => (each.name === "worker-1" ? { ...each, version: "1.1.1" } : each));
+    const withControlPlaneTaints = (...taints: string[]) => {
+        const nodes = new Map([["control-plane-1", { labels: {}, taints }]]);
+        return { ...fixed(1, 1), inventory: { objects: [], nodes, sysctls: {}, serial: 1, urnOf: () => undefined } };
+    };
 
     for (const [title, request, described, expected] of [
         ["two workers", {}, usual, /^taken$/],
         ["only control planes", {}, fixed(3, 0), /^taken$/],
         ["an auto scaling pool", {}, { ...describedCluster(1, 0), autoscalingPools: ["a"] }, /^taken$/],
         ["one worker", {}, fixed(3, 1), /needs two schedulable nodes/],
+        ["one worker and an untainted control plane", {}, withControlPlaneTaints(), /^taken$/],
+        ["one worker and a PreferNoSchedule taint", {}, withControlPlaneTaints("a:PreferNoSchedule"), /^taken$/],
+        ["one worker and a NoSchedule taint", {}, withControlPlaneTaints("a:NoSchedule"), /needs two schedulable/],
         ["an unfinished upgrade", {}, { ...usual, machines }, /different versions/],
         ["no --yes", { yes: false }, usual, /add --yes/],
         ["--parallel 0", { parallel: "0" }, usual, /--parallel is "0"; it must be/],
