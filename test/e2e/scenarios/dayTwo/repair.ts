@@ -32,6 +32,8 @@ const settings = {
 };
 /** Only previewed, so it is not built. */
 const nextMinor = "1.38.0-rc.0";
+/** The machines share this computer's disk, so the test cannot control whether they report low disk space. */
+const diskNotes = /^GOOD TO KNOW\n( {2}\S+: the file system .*\n {6}.*\n)+\n/;
 
 describe("status and repair, on a component in another project", () => {
     before(async () => {
@@ -46,7 +48,9 @@ describe("status and repair, on a component in another project", () => {
     it("changes nothing in a healthy cluster", async () => {
         const before = await project.pulumi("stack", "history");
 
-        assert.equal(await project.cli("repair").succeeds(), "Nothing was changed. The cluster is healthy.\n");
+        const output = await project.cli("repair").succeeds();
+
+        assert.equal(output.replace(diskNotes, ""), "Nothing was changed. The cluster is healthy.\n");
         assert.equal(await project.pulumi("stack", "history"), before);
     });
 
@@ -135,7 +139,9 @@ describe("status and repair, on a component in another project", () => {
 
         assert.notEqual(code, 0);
         assert.deepEqual(
-            findings.map(({ what }) => what.includes("would stop halfway") && output.includes(what)),
+            findings
+                .filter(({ what }) => !what.startsWith("the file system"))
+                .map(({ what }) => what.includes("would stop halfway") && output.includes(what)),
             [true, true],
             output,
         );
