@@ -24,10 +24,19 @@ on_machine() (
     ssh "${options[@]}" "$LOGIN" "$1" <&3 || exit
     exit 0
   fi
+  # Since OpenSSH 10, ssh-agent closes all file descriptors above 2. So its stdin carries both keys, each terminated by a
+  # NUL byte, and then the command's input. `read` takes no more from a pipe than it needs.
   # shellcheck disable=SC2016 # Expanded by the inner bash.
-  ssh-agent -a "$folder/agent" bash -c 'ssh-add -q - && ssh-add -q - <&4 && ssh "$@" <&3' bash "${options[@]}" "$LOGIN" "$1" \
-    4< <(echo "${OVER_KEY:-$LOGIN_KEY}") < <(echo "$LOGIN_KEY") || exit
+  ssh-agent -a "$folder/agent" bash -c '
+    add_key() { IFS= read -r -d "" && echo "$REPLY" | ssh-add -q -; }
+    add_key && add_key && ssh "$@"' bash "${options[@]}" "$LOGIN" "$1" < <(keys_and_input) || exit
 )
+
+# Clears the ERR trap, because it is no failure if ssh exits without reading all of its input.
+keys_and_input() {
+  trap - ERR
+  printf '%s\0' "$LOGIN_KEY" "${OVER_KEY:-$LOGIN_KEY}" && cat <&3
+}
 
 # Returns 1 if the SSH agent is missing, locked or empty. Without this check, ssh would exit with 255, and the machine
 # would appear to be down.
