@@ -6,6 +6,7 @@ import { EventLog } from "../e2e/support/events";
 import {
     firstRelease,
     fourthFormatRelease,
+    lastRelease,
     previousRelease,
     secondFormatRelease,
     thirdFormatRelease,
@@ -21,6 +22,7 @@ const releases = [
     { commit: secondFormatRelease, gains: "worker-rollout" },
     { commit: thirdFormatRelease, updates: "dev-state-record" },
     { commit: fourthFormatRelease, updates: "dev-state-record", hasCurrentFormat: true },
+    { commit: lastRelease, updates: "dev-state-record", hasCurrentFormat: true },
 ];
 
 /** Resources of a worker that the pool's rollout has superseded. Deleting them runs nothing. */

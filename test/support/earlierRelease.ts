@@ -13,6 +13,8 @@ export const secondFormatRelease = "81a92c3";
 export const thirdFormatRelease = "e53b132";
 /** A commit with format 4 in which every script differs from today's. */
 export const fourthFormatRelease = "09a46dd";
+/** Version 0.2.0, with format 4. */
+export const lastRelease = "f1643023";
 
 /** Extracts a commit into a new folder. Skips the hook's suite if this clone lacks the commit. */
 export function programOf(commit: string, hook: Mocha.Context): string {

@@ -91,14 +91,27 @@ uses_cgroup_v1() {
 }
 
 # run_kubeadm COMMAND [FLAG...]: runs kubeadm. The configuration is passed through a pipe, to keep the bootstrap token
-# off the disk. Retries if containerd does not answer kubeadm's preflight check within 2 s, which can happen on a busy
-# machine. Retrying is safe, because kubeadm has not changed anything yet.
+# off the disk. Two failed preflight checks are retried, which is safe because kubeadm has not changed anything yet:
+# - The system check found no kernel configuration, as in a container on Debian or Ubuntu. The retry ignores that check.
+# - containerd did not answer within 2 s, which can happen on a busy machine.
 run_kubeadm() {
   local tries=1
   until kubeadm "$@" --config <(echo "$CONFIG") >>"$log_file" 2>&1; do
-    [[ $((tries++)) -lt 3 && $(tail -n 5 "$log_file") == *"ERROR CRI"*DeadlineExceeded* ]] || return
-    sleep 5
+    if [[ $* != *SystemVerification* ]] && lacks_only_kernel_config; then
+      set -- "$@" --ignore-preflight-errors=SystemVerification
+      # Drop the error from the log, or it would be taken for the cause of a later failure.
+      : >"$log_file"
+    else
+      [[ $((tries++)) -lt 3 && $(tail -n 5 "$log_file") == *"ERROR CRI"*DeadlineExceeded* ]] || return
+      sleep 5
+    fi
   done
+}
+
+# Whether kubeadm's system check failed, but only because it could not read the kernel's configuration.
+lacks_only_kernel_config() {
+  local errors
+  errors=$(grep 'ERROR SystemVerification' "$log_file") && ! grep -qv 'failed to parse kernel config' <<<"$errors"
 }
 
 # Fails with the likely cause of kubeadm's error, found by matching its log (except warnings) against known_causes.
@@ -124,7 +137,10 @@ JWS signature|token.*(invalid|expired)#the bootstrap token is no longer valid#ru
 not yet valid|certificate has expired#the clock is wrong#set the clock
 ERROR Port-[0-9]+#a Kubernetes port is in use#stop the process that listens on it
 no space left#the disk is full#free space in /var
-ERROR SystemVerification|host using cgroup v1#the cgroup setup is not supported#boot with cgroup v2, or set allowCgroupV1
+host using cgroup v1#the cgroup setup is not supported#boot with cgroup v2, or set allowCgroupV1
+missing required cgroups#a required cgroup controller is disabled#enable the named controller
+unexpected kernel config#the kernel lacks a required option#boot a kernel with the named option
+ERROR SystemVerification#kubeadm's system check failed#fix the reported error
 ERROR CRI#containerd does not answer#see journalctl -u containerd
 ERROR Swap|running with swap on#swap is on#disable swap
 version skew|not compatible#kubeadm and the cluster differ in version#use the cluster's kubernetesVersion

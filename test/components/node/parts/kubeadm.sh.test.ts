@@ -15,6 +15,19 @@ const values = {
     DIRECT: ["api.example.com"],
 };
 
+/** The output of kubeadm's failed system check, with errors of k8s.io/system-validators 1.12. */
+function systemCheck(...errors: string[]): string {
+    return [
+        "[preflight] Some fatal errors occurred:",
+        ...errors.map((error) => `\t[ERROR SystemVerification]: ${error}`),
+        "[preflight] If you know what you are doing, you can make a check non-fatal with `--ignore-preflight-errors=...`",
+        "error: error execution phase preflight: preflight checks failed",
+    ].join("\n");
+}
+
+const noKernelConfig =
+    'failed to parse kernel config: unable to load kernel module: "configs", output: "modprobe: FATAL: Module configs not found in directory /lib/modules/6.12.57+deb13-amd64\\n", err: exit status 1';
+
 /** Shortened output of kubeadm 1.37 and the kubelet, and the cause that is reported for it. */
 const failures: readonly { readonly title: string; readonly log: string; readonly cause: string }[] = [
     {
@@ -66,6 +79,21 @@ const failures: readonly { readonly title: string; readonly log: string; readonl
         title: "the kubelet rejects cgroup v1",
         log: "kubelet is configured to not run on a host using cgroup v1. cgroup v1 support is unsupported and will be removed in a future release",
         cause: "the cgroup setup is not supported",
+    },
+    {
+        title: "a cgroup controller is missing",
+        log: systemCheck("missing required cgroups: memory"),
+        cause: "a required cgroup controller is disabled",
+    },
+    {
+        title: "the kernel lacks an option",
+        log: systemCheck("unexpected kernel config: CONFIG_NETFILTER_XT_TARGET_REDIRECT"),
+        cause: "the kernel lacks a required option",
+    },
+    {
+        title: "the system check fails for another reason",
+        log: systemCheck("couldn't get kubelet version: exit status 127"),
+        cause: "kubeadm's system check failed",
     },
     {
         title: "swap is enabled again",
@@ -170,6 +198,61 @@ describe("a failed kubeadm run", () => {
         node.run(join, values);
 
         assert.equal(node.exists("/etc/kubernetes/pulumi-kubeadm/member"), false);
+    });
+});
+
+describe("kubeadm's system check on cgroup v2", () => {
+    const ignored = "--ignore-preflight-errors=SystemVerification";
+
+    /** Like kubeadm, reports the errors unless they are ignored, and then runs `rest`. */
+    function failingCheck(errors: readonly string[], rest = ""): FakeNode {
+        const node = fakeNode();
+        node.write("/etc/kubeadm-says", `${systemCheck(...errors)}\n`);
+        node.stub(
+            "kubeadm",
+            `[[ $line == *${ignored}* ]] || { cat '${node.path("/etc/kubeadm-says")}'; exit 1; }\n${rest}`,
+        );
+        return node;
+    }
+
+    for (const [when, error] of Object.entries({
+        "the module configs does not exist": noKernelConfig,
+        "modprobe is missing":
+            'failed to parse kernel config: unable to load kernel module: "configs", output: "", err: exec: "modprobe": executable file not found in $PATH',
+        "no file has the configuration":
+            "failed to parse kernel config: no config path in [/proc/config.gz] is available",
+    })) {
+        it(`is ignored in a second run if ${when}`, () => {
+            const node = failingCheck([error]);
+
+            assert.equal(node.run(join, values).status, 0);
+            assert.deepEqual(
+                node.calls("kubeadm join").map((call) => call.includes(ignored)),
+                [false, true],
+            );
+        });
+    }
+
+    it("is not ignored if it has another error too, which is shown", () => {
+        const node = failingCheck([noKernelConfig, "missing required cgroups: cpuset memory"]);
+
+        const { status, stderr } = node.run(join, values);
+
+        assert.deepEqual([status, node.calls("kubeadm join").length], [97, 1]);
+        assert.match(stderr, /^ {2}seen: .*missing required cgroups: cpuset memory/m);
+        assert.doesNotMatch(stderr, /allowCgroupV1/);
+    });
+
+    it("is not blamed for a failure of the second run", () => {
+        const node = failingCheck([noKernelConfig], "echo 'error: dial tcp: connect: connection refused'; exit 1");
+
+        assert.match(node.run(join, values).stderr, /^ {2}cause: .*refused the connection$/m);
+    });
+
+    it("is ignored only once", () => {
+        const node = failingKubeadm(systemCheck(noKernelConfig));
+
+        assert.deepEqual([node.run(join, values).status, node.calls("kubeadm join").length], [97, 2]);
     });
 });
 
