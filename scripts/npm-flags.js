@@ -18,10 +18,11 @@ const npmSwitches = words(`audit color foreground-scripts fund if-present ignore
 const npmValues = words(`cache cafile globalconfig https-proxy loglevel logs-dir logs-max node-options noproxy prefix
     proxy registry script-shell userconfig workspace`);
 /**
- * npm always exports these settings as npm_config_* variables, so their presence does not mean that the user typed a
- * flag.
+ * npm 9 to 12 always export some of these settings as npm_config_* variables, so their presence does not mean that the
+ * user typed a flag.
  */
-const alwaysExported = words("allow-scripts global-prefix init-module local-prefix node-gyp npm-version user-agent");
+const alwaysExported = words(`allow-scripts global-ignore-file global-prefix globalignorefile init-module local-prefix
+    metrics-registry node-gyp npm-version user-agent`);
 /**
  * This file reads the user's flags from npm's debug log, where npm has expanded short flags: `-n` appears as
  * `--no-yes`. This map restores the short flags, so that error messages show what the user typed.

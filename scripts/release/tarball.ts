@@ -56,7 +56,8 @@ export function buildTarball(checkout: string, sources: readonly string[], desti
 
 function npmPack(folder: string, ...flags: readonly string[]): Tarball {
     const text = run(["npm", "pack", "--json", ...flags], { folder, failure: "npm pack failed" });
-    return (JSON.parse(text) as [Tarball])[0];
+    // npm prints a list up to version 11, and an object with the package's name as its key since version 12.
+    return (Object.values(JSON.parse(text) as object) as [Tarball])[0];
 }
 
 /** Smoke-tests a tarball: installs it into an empty project in `folder`, then loads it. Throws if either step fails. */

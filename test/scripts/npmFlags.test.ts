@@ -38,6 +38,9 @@ describe("flags that npm swallows", () => {
         ["npm/11.19.1", "npm_config_stack", true],
         ["npm/11.19.1", "npm_config_dry_run", true],
         ["npm/11.19.1", "npm_config_registry", false],
+        ["npm/9.2.0", "npm_config_globalignorefile", false],
+        ["npm/9.2.0", "npm_config_metrics_registry", false],
+        ["npm/12.2.0", "npm_config_global_ignore_file", false],
         ["yarn/1.22.22", "npm_config_version_git_tag", false],
     ] as const) {
         it(`${isRefused ? "include" : "do not include"} ${variable} of ${agent} on a system without /proc`, () => {
