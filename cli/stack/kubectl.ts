@@ -19,6 +19,8 @@ export async function withKubectl<T>(
     action: (file: string, args: readonly string[]) => Promise<T>,
     beforePulumi?: (stack: Stack) => void,
 ): Promise<T> {
+    // Keep kubectl's discovery cache out of ~/.kube.
+    process.env["KUBECACHEDIR"] ??= join(cacheFolder(), "kubectl");
     if (stack.isProgram && stack.cluster === undefined) {
         const file = join(stack.folder, "kubeconfig");
         const saved = readIfPresent(file);
