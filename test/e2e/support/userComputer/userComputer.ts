@@ -26,6 +26,8 @@ const builds = [
     ["scripts/machine-image.sh"],
 ];
 
+const guestOptions = { all: true, reject: false, killSignal: "SIGKILL" } as const;
+
 /**
  * A computer with Debian 13, only cgroup v2 and a kernel without /proc/config.gz, in User-Mode Linux. Its user is in the
  * group `docker`, has no sudo, and has a copy of this checkout with its npm packages and offline builds.
@@ -33,7 +35,7 @@ const builds = [
 export class UserComputer {
     private readonly folder = mkdtempSync(join(tmpdir(), "user-computer-"));
     private readonly jobs = join(this.folder, "jobs");
-    private guest: ResultPromise | undefined;
+    private guest: ResultPromise<typeof guestOptions> | undefined;
     private jobCount = 0;
 
     async start(): Promise<void> {
@@ -46,7 +48,7 @@ export class UserComputer {
             await run("docker", ["save", "--output", join(this.jobs, "image.tar"), "pulumi-kubeadm/machine:bookworm"]);
             await run("chmod", ["a+r", join(this.jobs, "image.tar")]);
             const args = [kernel, system.root, system.home, this.folder];
-            this.guest = execa(join(__dirname, "boot.sh"), args, { all: true, reject: false, killSignal: "SIGKILL" });
+            this.guest = execa(join(__dirname, "boot.sh"), args, guestOptions);
             await this.succeeds("docker load --input /mnt/image.tar");
         } finally {
             system.remove();
@@ -67,7 +69,7 @@ export class UserComputer {
         while (!existsSync(`${job}.code`)) {
             const ended = await Promise.race([this.guest, pause(500)]);
             if (ended !== undefined) {
-                throw new Error(`the computer stopped:\n${String(ended.all).slice(-4000)}`);
+                throw new Error(`the computer stopped:\n${ended.all.slice(-4000)}`);
             }
         }
         const [code, output] = [readFileSync(`${job}.code`, "utf8").trim(), readFileSync(`${job}.output`, "utf8")];
