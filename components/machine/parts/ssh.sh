@@ -28,7 +28,7 @@ on_machine() (
   # NUL byte, and then the command's input. `read` takes no more from a pipe than it needs.
   # shellcheck disable=SC2016 # Expanded by the inner bash.
   ssh-agent -a "$folder/agent" bash -c '
-    add_key() { IFS= read -r -d "" && echo "$REPLY" | ssh-add -q -; }
+    add_key() { local private_key; IFS= read -r -d "" private_key && echo "$private_key" | ssh-add -q -; }
     add_key && add_key && ssh "$@"' bash "${options[@]}" "$LOGIN" "$1" < <(keys_and_input) || exit
 )
 
