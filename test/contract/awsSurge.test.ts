@@ -32,7 +32,7 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         await stack.up({ expectNoChanges: true });
     });
 
-    it("previews a control plane's replacement as create-before-delete, with no steps for other nodes", async () => {
+    it("previews a control plane's replacement as create-before-delete, with no steps for other nodes @ci", async () => {
         await set("replace", ["control-plane-1"]);
         const steps = await previewed();
 
@@ -46,7 +46,7 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
         );
     });
 
-    it("joins the new control plane before evicting the old one, and deletes the old machine last", async () => {
+    it("joins the new control plane before evicting the old one, and deletes the old machine last @ci", async () => {
         const log = await stacks.up(stack);
 
         assert.deepEqual(

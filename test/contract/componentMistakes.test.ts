@@ -50,7 +50,7 @@ const mistakes: readonly Mistake[] = [
         refusal: lostQuorum,
     },
     {
-        title: "a new image for a server with a local volume",
+        title: "a new image for a server with a local volume @ci",
         given: ({ stack }) => {
             stack.simulate("volume", localVolume);
         },

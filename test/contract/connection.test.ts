@@ -10,7 +10,7 @@ import { SshServer } from "./support/sshServer";
 
 const type = "command:remote:Command";
 
-describe("the connection of a remote command", () => {
+describe("the connection of a remote command @ci", () => {
     const login = keyPair();
     let plugin: Plugin;
     let server: SshServer;

@@ -8,7 +8,7 @@ import { SshServer } from "./support/sshServer";
 
 const type = "command:remote:CopyToRemote";
 
-describe("command:remote:CopyToRemote", () => {
+describe("command:remote:CopyToRemote @ci", () => {
     let plugin: Plugin;
     let server: SshServer;
     let folder: string;

@@ -31,7 +31,7 @@ const superseded = /^worker-\d-(prepare|drain|settle|membership|token|kubelet(-k
 const rerun = ["dev-dns", "worker-rollout", ...[1, 2, 3].map((number) => `control-plane-${number}-membership`)];
 
 for (const { commit, gains, hasCurrentFormat, updates = "worker-1-admit" } of releases) {
-    describe(`a stack of commit ${commit}`, () => {
+    describe(`a stack of commit ${commit}${commit === lastRelease ? " @ci" : ""}`, () => {
         it("keeps its machines, keys and nodes in one update, after which a release with an older format refuses it", function () {
             requireEngine(this);
             withStackOf(commit, this, (stack, earlier) => {

@@ -7,7 +7,7 @@ import { secret, secretsOf } from "./support/properties";
 
 const type = "command:local:Command";
 
-describe("command:local:Command", () => {
+describe("command:local:Command @ci", () => {
     let plugin: Plugin;
     let folder: string;
 
@@ -132,7 +132,7 @@ describe("command:local:Command", () => {
     });
 });
 
-describe("command:local:run", () => {
+describe("command:local:run @ci", () => {
     it("runs a command and returns its output", async () => {
         const plugin = await Plugin.start();
 

@@ -94,7 +94,7 @@ const mistakes: readonly Mistake[] = [
         refusal: /the cluster dev cannot be reached but may be running/,
     },
     {
-        title: "an edit with an outdated state",
+        title: "an edit with an outdated state @ci",
         given: useOutdatedState,
         edit: flag,
         refusal: /state: this Pulumi state is outdated: its serial .* is 1, but the cluster has recorded serial 2/,

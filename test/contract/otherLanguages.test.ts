@@ -15,7 +15,7 @@ interface Manifest {
 describe("the plugin for other languages", () => {
     const own = manifestOf("plugin");
 
-    it("has the same version and dependencies as the component", () => {
+    it("has the same version and dependencies as the component @ci", () => {
         const { version, dependencies, devDependencies } = manifestOf(".");
 
         assert.equal(own.version, version);

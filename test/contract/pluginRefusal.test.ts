@@ -22,7 +22,7 @@ describe("a preview through the plugin for other languages", () => {
         project?.remove();
     });
 
-    it("has the cluster's outputs", () => {
+    it("has the cluster's outputs @ci", () => {
         const { status, output } = preview({});
 
         assert.equal(status, 0, output);

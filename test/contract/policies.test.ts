@@ -51,7 +51,7 @@ describe("the policy pack, as the real engine runs it", function () {
             stack.remove();
         });
 
-        it("refuses violations of mandatory rules, and only warns about advisory ones", () => {
+        it("refuses violations of mandatory rules, and only warns about advisory ones @ci", () => {
             const image = "spec: { template: { spec: { containers: [{ name: coredns, image: coredns/coredns }] } } }";
             const config = { kubernetesVersion: "1.35.9", patches: { "corednsdeployment.yaml": image } };
 

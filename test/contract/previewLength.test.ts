@@ -34,7 +34,7 @@ describe("one API server flag on 3 control planes and 2 workers", function () {
             });
         }
 
-        it("reruns settle and membership when it is reverted after a failure", () => {
+        it("reruns settle and membership when it is reverted after a failure @ci", () => {
             stack.upAndFail(flag, "make Command control-plane-1-settle");
 
             stack.up({});

@@ -6,7 +6,7 @@ import { SshServer } from "./support/sshServer";
 
 const type = "command:remote:Command";
 
-describe("command:remote:Command", () => {
+describe("command:remote:Command @ci", () => {
     let plugin: Plugin;
     let server: SshServer;
 

@@ -25,7 +25,7 @@ const restoreFrom = snapshotFile(snapshot());
 const edits: readonly Edit[] = [
     { title: "no change", edit: {}, expected: "dev: nothing changes\n" },
     {
-        title: "a flag of the API server",
+        title: "a flag of the API server @ci",
         edit: { apiServerExtraArgs: { "max-requests-inflight": "500" } },
         expected: `dev: changes 3 machines
 
@@ -322,9 +322,9 @@ ClusterConfiguration of control-plane-1 to control-plane-3
     },
 ];
 
-describe("the sample review in the docs", () => {
+describe("the sample review in the docs @ci", () => {
     for (const [file, title] of [
-        ["README.md", "a flag of the API server"],
+        ["README.md", "a flag of the API server @ci"],
         ["docs/tasks/state.md", "one more worker"],
         ["docs/tasks/review.md", "one worker less"],
     ] as const) {

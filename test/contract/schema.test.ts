@@ -16,7 +16,7 @@ interface Property {
     readonly replaceOnChanges?: boolean;
 }
 
-describe("the command plugin's schema", () => {
+describe("the command plugin's schema @ci", () => {
     let schema: Schema;
 
     before(async () => {

@@ -13,7 +13,7 @@ const command = "command:remote:Command";
 const copy = "command:remote:CopyToRemote";
 
 /** Skipped with the official plugin, which lacks this behaviour; see offline/modules/command/README.md. */
-describe("the stand-in for the command plugin, unlike the official one,", () => {
+describe("the stand-in for the command plugin @ci, unlike the official one,", () => {
     const login = keyPair();
     let plugin: Plugin;
     let server: SshServer;
