@@ -1,10 +1,17 @@
 import { gzipSync } from "fflate";
+import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { packageRoot } from "../../base/packageRoot";
 
 /** An input of a script. Lists become bash arrays. */
-export type Value = string | number | boolean | readonly string[];
+export type Value = string | number | boolean | readonly string[] | Embedded;
+
+/** A script that is the value of another script's input. Only its `intent` counts towards that script's intent. */
+export interface Embedded {
+    readonly text: string;
+    readonly intent: string;
+}
 
 /** The command that turns the output of `pack` back into a script. Both GNU and macOS base64 accept `--decode`. */
 export const unpack = "base64 --decode | gunzip";
@@ -19,6 +26,8 @@ const sharedParts = join("components", "machine", "parts");
 export class Script {
     readonly name: string;
     readonly text: string;
+    /** The number in the main file's line `# Revision: N`. Raising it reruns the script on existing machines. */
+    readonly revision: number;
     private readonly declared: readonly string[];
     private readonly parts: readonly string[];
     private packedText: Uint8Array | undefined;
@@ -36,6 +45,7 @@ export class Script {
             .map(readScript)
             .join("\n")
             .replaceAll(/^ *#.*\n/gm, "");
+        this.revision = revisionIn(readScript(file));
         this.declared = declaredNames(this.text);
         this.parts = parts;
     }
@@ -57,6 +67,18 @@ export class Script {
         }
     }
 
+    /**
+     * A hash of what the script should achieve: its name, its revision and its non-empty values, but not its text
+     * (ADR 38). It is as secret as the values.
+     */
+    intent(values: Readonly<Record<string, Value>>): string {
+        this.check(Object.keys(values));
+        const given = Object.entries(values)
+            .filter(([, value]) => value !== "" && !(isList(value) && value.length === 0))
+            .map(([name, value]) => `${name}=${isEmbedded(value) ? value.intent : quoteValue(value)}`);
+        return hashOf([this.name, this.revision, given.sort()]);
+    }
+
     /** The script's text, without comments and preceded by the assignments of its variables. */
     render(values: Readonly<Record<string, Value>>): string {
         this.check(Object.keys(values));
@@ -72,12 +94,12 @@ export class Script {
     /**
      * Renders the script, then gzips and base64-encodes it, which shrinks it to about a third; `unpack` reverses this.
      * Size matters because Pulumi stores each Command resource's stdin twice, and rewrites the whole state after every
-     * resource operation.
+     * resource operation. `header` lines are put before the variables.
      */
-    pack(values: Readonly<Record<string, Value>>): string {
+    pack(values: Readonly<Record<string, Value>>, ...header: readonly string[]): string {
         this.check(Object.keys(values));
         this.packedText ??= gzip(this.text);
-        const front = gzip([...assignments(values), ""].join("\n"));
+        const front = gzip([...header, ...assignments(values), ""].join("\n"));
         return Buffer.concat([front, this.packedText]).toString("base64");
     }
 }
@@ -85,6 +107,27 @@ export class Script {
 /** Reads a script without stripping its comments. `file` is relative to the package root. */
 export function readScript(file: string): string {
     return readFileSync(join(packageRoot, file), "utf8");
+}
+
+/** Reads a self-contained script that another script installs on a machine. */
+export function embedFile(file: string): Embedded {
+    const text = readScript(file).trimEnd();
+    return { text, intent: hashOf([basename(file, ".sh"), revisionIn(text)]) };
+}
+
+/** The number in a script's line `# Revision: N`, or 1 if it has no such line. */
+export function revisionIn(text: string): number {
+    const lines = text.match(/^\s*#\s*revision\s*:.*$/gim) ?? ["# Revision: 1"];
+    const [, revision] = /^# Revision: ([1-9]\d*)$/.exec(lines.join("\n")) ?? [];
+    if (revision === undefined) {
+        throw new Error(`a script has ${JSON.stringify(lines)}; it may have one line of the form "# Revision: 2"`);
+    }
+    return Number(revision);
+}
+
+/** The SHA-256 of a JSON value. */
+export function hashOf(value: unknown): string {
+    return createHash("sha256").update(JSON.stringify(value)).digest("hex");
 }
 
 /**
@@ -127,7 +170,15 @@ export function assignments(values: Readonly<Record<string, Value>>): string[] {
 }
 
 function quoteValue(value: Value): string {
-    return typeof value === "object" ? `(${value.map(quote).join(" ")})` : quote(String(value));
+    return isList(value) ? `(${value.map(quote).join(" ")})` : quote(isEmbedded(value) ? value.text : String(value));
+}
+
+function isList(value: Value): value is readonly string[] {
+    return Array.isArray(value);
+}
+
+function isEmbedded(value: Value): value is Embedded {
+    return typeof value === "object" && !isList(value);
 }
 
 function declaredNames(text: string): string[] {
