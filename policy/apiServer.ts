@@ -1,6 +1,7 @@
 import { parse } from "yaml";
+import { isObject } from "../base/isObject";
 import { documentType, fromLines } from "../base/sharedDocuments";
-import { isObject, known, type Resource } from "./resource";
+import { known, type Resource } from "./resource";
 
 export const clusterType = "pulumi-kubeadm:index:KubeadmCluster";
 

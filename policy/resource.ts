@@ -35,7 +35,3 @@ export function known(props: Readonly<Record<string, unknown>>, key: string): un
         throw error;
     }
 }
-
-export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-    return typeof value === "object" && value !== null && !Array.isArray(value);
-}

@@ -1,8 +1,9 @@
 import { parseAllDocuments } from "yaml";
+import { isObject } from "../base/isObject";
 import { documentType } from "../base/sharedDocuments";
 import { apiServerOf } from "./apiServer";
 import { endOfLife } from "./endOfLife";
-import { isObject, known, type Resource, type Rule } from "./resource";
+import { known, type Resource, type Rule } from "./resource";
 
 const anywhere = ["0.0.0.0/0", "::/0"];
 const guardedPorts = [22, 6443];

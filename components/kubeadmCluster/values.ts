@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
+import { isObject } from "../../base/isObject";
 
 export function isMap(value: unknown): value is Readonly<Record<string, unknown>> {
-    return typeof value === "object" && value !== null && !Array.isArray(value) && !pulumi.isUnknown(value);
+    return isObject(value) && !pulumi.isUnknown(value);
 }

@@ -1,3 +1,5 @@
+import { isObject } from "../../base/isObject";
+
 /** A YAML or JSON value. */
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json };
 
@@ -264,7 +266,7 @@ export function isList(value: Json): value is readonly Json[] {
 
 /** Whether a value is a map (not a list or scalar). */
 export function isMap(value: Json): value is Readonly<Record<string, Json>> {
-    return typeof value === "object" && value !== null && !isList(value);
+    return isObject(value);
 }
 
 function show(value: Json): string {

@@ -1,4 +1,5 @@
 import { parseDocument, visit } from "yaml";
+import { isObject } from "../../../base/isObject";
 import { ProblemsError } from "../../../base/problems";
 import { describeYamlError, withUnixLineEnds } from "../../../base/yamlInput";
 import { platforms } from "../../../components/platforms/platforms";
@@ -25,7 +26,7 @@ export function readStackFile(stack: string, saved: string): StackFile {
     } catch (error) {
         return { problems: [`Pulumi.${stack}.yaml: ${messageOf(error)}`] };
     }
-    const { environment } = isMap(file) ? file : {};
+    const { environment } = isObject(file) ? file : {};
     // Skip validation if the stack imports a Pulumi ESC environment, since the file then has only part of the config.
     if (environment !== undefined) {
         return { problems: [] };
@@ -62,7 +63,7 @@ export function hasValue(text: string, name: string): boolean {
 
 /** The stack file's config entries for this Pulumi project, with the project prefix removed from each key. */
 function ownEntries(file: unknown): [string, unknown][] {
-    const config = isMap(file) && isMap(file["config"]) ? file["config"] : {};
+    const config = isObject(file) && isObject(file["config"]) ? file["config"] : {};
     return Object.entries(config).flatMap(([key, value]): [string, unknown][] => {
         const name = stripProjectPrefix(key, "pulumi-kubeadm");
         return name === undefined ? [] : [[name, value]];
@@ -91,8 +92,4 @@ function parseAsEngine(text: string): unknown {
 
 function hasSecret(own: readonly (readonly [string, unknown])[], key: string): boolean {
     return own.some(([name, value]) => name === key && isEncrypted(value));
-}
-
-function isMap(value: unknown): value is Readonly<Record<string, unknown>> {
-    return typeof value === "object" && value !== null && !Array.isArray(value);
 }
