@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs";
+import { isObject } from "../../base/isObject";
 import { byNumber, namesInShort } from "./names";
+import { isUnkeyed } from "./plan";
 import type { Review } from "./review";
 import { consequences, sentence, title } from "./text";
 
@@ -12,6 +14,11 @@ export function readReview(file: string, stack: string): Review {
     if (review.stack !== stack) {
         throw new Error(`${file} is a review of stack ${review.stack}, not of ${stack}`);
     }
+    if (Object.values(review.checksums).some(isUnkeyed)) {
+        throw new Error(
+            `${file} was saved by pulumi-kubeadm 0.2.0 or older, whose checksums cannot be compared; review again with "npm run review -- --save ${file}"`,
+        );
+    }
     return review;
 }
 
@@ -20,9 +27,11 @@ function parseFile(file: string): Review | undefined {
     try {
         // Reviews saved by older pulumi-kubeadm versions have no checksums.
         const review = { checksums: {}, ...(JSON.parse(text) as Partial<Review>) };
-        const { stack, refused, happens, documents, steps } = review;
+        const { stack, refused, happens, documents, steps, checksums } = review;
         const lists = [refused, happens, documents, steps];
-        return typeof stack === "string" && lists.every(Array.isArray) ? (review as Review) : undefined;
+        return typeof stack === "string" && lists.every(Array.isArray) && isObject(checksums)
+            ? (review as Review)
+            : undefined;
     } catch {
         return undefined;
     }

@@ -1,14 +1,16 @@
-import { createHash } from "node:crypto";
+import { createHmac } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { nameOf, type Plan } from "./preview";
 
 /**
  * Returns a hash of each resource's planned change, by resource name. The hashes reveal whether two plans differ, even
  * in scripts and secrets that the preview does not show.
+ * `key` keeps the readers of a hash from testing guesses of a secret. If it is empty, the hashes omit all secrets.
  * `urns` are the cluster's resources, and `otherUrns` are the user's own.
  */
 export function checksums(
     { resourcePlans = {} }: Plan,
+    key: string,
     urns: readonly string[],
     otherUrns: readonly string[] = [],
 ): Record<string, string> {
@@ -18,29 +20,33 @@ export function checksums(
     for (const urn of [...new Set([...urns, ...others])].sort()) {
         const { goal, steps } = resourcePlans[urn] ?? {};
         const name = nameOf(urn);
-        // Mask the secrets of the user's resources, because a weak password could be guessed from its hash.
-        // The cluster's secrets stay in the hash, so that changing one invalidates a saved review.
-        const inputs = others.has(urn) ? comparableInputs(goal?.inputDiff, names) : goal?.inputDiff;
+        const visible = key === "" || others.has(urn) ? withoutSecrets(goal?.inputDiff) : goal?.inputDiff;
+        const inputs = others.has(urn) ? withoutNameSuffixes(visible, names) : visible;
         changes.set(name, [...(changes.get(name) ?? []), stableJson([steps, inputs], names)]);
     }
-    return Object.fromEntries([...changes].map(([name, texts]) => [name, checksum(texts.join("\n"))]));
+    return Object.fromEntries([...changes].map(([name, texts]) => [name, checksum(texts.join("\n"), key)]));
 }
 
-/**
- * Normalizes the inputs of a user-defined resource so that two previews can be compared. Masks secrets, and strips
- * Pulumi's random name suffixes, which differ in each preview.
- */
-function comparableInputs(inputs: unknown, names: ReadonlySet<string>): unknown {
+/** Whether a checksum is a plain SHA-256 hash, as in the reviews of version 0.2.0. */
+export function isUnkeyed(checksum: string): boolean {
+    return /^[0-9a-f]{64}$/.test(checksum);
+}
+
+function withoutSecrets(inputs: unknown): unknown {
+    return JSON.parse(JSON.stringify(inputs ?? {}), (_, value: unknown) =>
+        pulumi.runtime.isRpcSecret(value) ? "[secret]" : value,
+    );
+}
+
+/** Strips Pulumi's random name suffixes, which differ in each preview, from the inputs of a user-defined resource. */
+function withoutNameSuffixes(inputs: unknown, names: ReadonlySet<string>): unknown {
     const withoutSuffix = (word: string): string =>
         [/-?[0-9a-f]{8}$/, /-?[0-9a-f]{7}$/]
             .map((suffix) => word.replace(suffix, ""))
             .find((name) => names.has(name)) ?? word;
-    return JSON.parse(JSON.stringify(inputs ?? {}), (_, value: unknown) => {
-        if (pulumi.runtime.isRpcSecret(value)) {
-            return "[secret]";
-        }
-        return typeof value === "string" ? value.replaceAll(/[\w-]+/g, withoutSuffix) : value;
-    });
+    return JSON.parse(JSON.stringify(inputs), (_, value: unknown) =>
+        typeof value === "string" ? value.replaceAll(/[\w-]+/g, withoutSuffix) : value,
+    );
 }
 
 /** Serializes `value` deterministically: sorts the keys, and strips random suffixes from resource ids in `triggers`. */
@@ -63,6 +69,6 @@ function withoutIds(text: string, names: ReadonlySet<string>): string {
     return text.replaceAll(/([\w-]+?)[0-9a-f]{8}(?![\w-])/g, (id, name: string) => (names.has(name) ? name : id));
 }
 
-function checksum(text: string): string {
-    return createHash("sha256").update(text).digest("hex");
+function checksum(text: string, key: string): string {
+    return `hmac-sha256:${createHmac("sha256", key).update(text).digest("hex")}`;
 }

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { announcementsIn } from "../../components/changes/announcement";
 import { type ClusterPreview, splitByCluster, type SplitPreview, withoutPrefix } from "./clusters";
 import { type DocumentChange, documentChanges } from "./documents";
@@ -20,18 +21,22 @@ export interface Review {
     readonly documents: readonly DocumentChange[];
     /** One entry per changed resource, such as "create worker-1-join". Used to compare with a saved review. */
     readonly steps: readonly string[];
-    /** A checksum of each resource's planned change, by resource name. Empty if the preview saved no update plan. */
+    /** A keyed checksum of each resource's planned change, by resource name. Empty if the preview saved no update plan. */
     readonly checksums: Readonly<Record<string, string>>;
 }
 
 /** Operations that leave a resource unchanged. */
 const noChange = ["same", "read", "refresh"];
 
+/** The checksum key of reviews that are not saved. */
+const keyOfProcess = randomUUID();
+
 /**
  * Summarizes a Pulumi preview by machine. To review only one cluster, pass its KubeadmCluster name or `clusterName` as
  * `cluster`. Errors in other clusters are still included, because any error blocks `pulumi up` for the whole stack.
+ * A review that is saved, or compared with a saved one, needs the `key` from `readChecksumKey`.
  */
-export function reviewOf(stack: string, preview: Preview, cluster?: string): Review {
+export function reviewOf(stack: string, preview: Preview, cluster?: string, key: string = keyOfProcess): Review {
     const steps = preview.steps.filter(({ op }) => !noChange.includes(op));
     const split = splitByCluster({ ...preview, steps });
     const refused = [...errorsOf(preview), ...violationLines(preview, "mandatory", split)];
@@ -56,7 +61,7 @@ export function reviewOf(stack: string, preview: Preview, cluster?: string): Rev
         happens: [...changes.flatMap(({ happens }) => happens), ...otherHappenings(otherSteps)],
         documents: changes.flatMap(({ documents }) => documents),
         steps: [...ownSteps, ...otherSteps].map(({ op, urn }) => `${op} ${nameOf(urn)}`).sort(),
-        checksums: plan === undefined ? {} : checksums(plan, urnsOf(ownSteps), urnsOf(otherSteps)),
+        checksums: plan === undefined ? {} : checksums(plan, key, urnsOf(ownSteps), urnsOf(otherSteps)),
     };
 }
 

@@ -4,6 +4,7 @@ import { capture } from "../stack/process";
 import { pulumiArguments } from "../stack/pulumi";
 import type { Stack } from "../stack/stack";
 import { differences } from "./against";
+import { readChecksumKey } from "./checksumKey";
 import { type Preview, readPreview } from "./preview";
 import { type Review, reviewOf } from "./review";
 import { text } from "./text";
@@ -11,6 +12,12 @@ import { text } from "./text";
 /** Runs `pulumi preview` with `flags`, such as `--target`, and summarizes the result by machine. */
 export async function reviewStack(stack: Stack, flags: readonly string[] = []): Promise<Review> {
     return reviewOf(stack.name, await previewStack(stack, flags), stack.cluster);
+}
+
+/** Like `reviewStack`, with checksums that a later run can compare. */
+export async function comparableReview(stack: Stack): Promise<Review> {
+    const key = await readChecksumKey(stack);
+    return reviewOf(stack.name, await previewStack(stack), stack.cluster, key);
 }
 
 /** Runs `pulumi preview`. The result contains secrets. */

@@ -36,7 +36,7 @@ async function programOutputs(stack: Stack): Promise<ClusterOutputs> {
     if (!outputs.facts || outputs.access || outputs.kubeconfig !== undefined) {
         return outputs;
     }
-    const all = resourcesInExport(await pulumiOutput(stack, ["stack", "export", "--show-secrets"]));
+    const all = await readResources(stack);
     return all.find(({ type }) => type === stackType)?.outputs ?? outputs;
 }
 
@@ -50,7 +50,7 @@ export function clustersInExport(text: string): Candidate[] {
 
 /** Like `findCluster`, but reads the whole state and also returns the cluster's resources. */
 export async function findClusterResources(stack: Stack): Promise<{ cluster: Cluster; resources: ExportedResource[] }> {
-    const all = resourcesInExport(await pulumiOutput(stack, ["stack", "export", "--show-secrets"]));
+    const all = await readResources(stack);
     const ofStack = { component: undefined, outputs: all.find(({ type }) => type === stackType)?.outputs ?? {} };
     const { outputs, component } = chooseCluster(stack.isProgram ? [ofStack] : clustersIn(all), stack);
     // Collect the resource that holds the cluster's outputs (a KubeadmCluster or the root stack) and its descendants.
@@ -62,6 +62,11 @@ export async function findClusterResources(stack: Stack): Promise<{ cluster: Clu
         }
     }
     return { cluster: parseCluster(outputs, component), resources: all.filter(({ urn }) => urns.has(urn)) };
+}
+
+/** Reads all resources of the stack, with their secrets. */
+export async function readResources(stack: Stack): Promise<ExportedResource[]> {
+    return resourcesInExport(await pulumiOutput(stack, ["stack", "export", "--show-secrets"]));
 }
 
 /** Parses the resources from `pulumi stack export`, except those pending deletion. */

@@ -11,7 +11,9 @@ describe("pulumi-kubeadm", () => {
     let folder: ScriptFolder;
 
     beforeEach(() => {
-        folder = equippedFolder(`case $* in *--show-name) echo acme/prod ;; *" preview "*) echo '{}' ;; esac`);
+        folder = equippedFolder(
+            `case $* in *--show-name) echo acme/prod ;; *" preview "* | *" stack export "*) echo '{}' ;; esac`,
+        );
         folder.write("own/Pulumi.yaml", "name: shop\nruntime: python\n");
         folder.write("own/src/main.py", "");
     });
@@ -74,6 +76,7 @@ describe("pulumi-kubeadm", () => {
         assert.equal(run.status, 0, run.stderr);
         assert.equal((JSON.parse(run.stdout) as { stack: string }).stack, "prod");
         assert.deepEqual(folder.calls(`pulumi --cwd ${folder.path}/own `), [
+            "stack export --show-secrets --stack acme/prod",
             "preview --json --show-secrets --save-plan /dev/stdout --stack acme/prod",
         ]);
         assert.ok([".state", "own/.state", "cache"].every((path) => !existsSync(join(folder.path, path))));

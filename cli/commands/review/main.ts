@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { readReview } from "../../review/against";
 import { postToGitLab } from "../../review/gitlab";
 import { markdown } from "../../review/markdown";
-import { matchesReview, reviewStack } from "../../review/runPreview";
+import { comparableReview, matchesReview, reviewStack } from "../../review/runPreview";
 import { text } from "../../review/text";
 import { openStack } from "../../setup/openStack";
 import { inProjectTerms, type Stack } from "../../stack/stack";
@@ -19,7 +19,8 @@ export interface ReviewOptions {
 export async function review(stack: Stack, options: ReviewOptions): Promise<number> {
     const reviewed = options.against === undefined ? undefined : readReview(options.against, stack.name);
     await openStack(stack);
-    const current = await reviewStack(stack);
+    const needsChecksums = (options.json ?? options.save ?? reviewed) !== undefined;
+    const current = await (needsChecksums ? comparableReview(stack) : reviewStack(stack));
     const json = `${JSON.stringify(current, undefined, 2)}\n`;
     if (options.save !== undefined) {
         writeFileSync(options.save, json);

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { readReview } from "../../review/against";
 import type { Review } from "../../review/review";
-import { matchesReview, reviewStack } from "../../review/runPreview";
+import { comparableReview, matchesReview, reviewStack } from "../../review/runPreview";
 import { text } from "../../review/text";
 import { ReportedError } from "../../stack/command";
 import { isConfirmed } from "../../stack/confirm";
@@ -24,7 +24,7 @@ export function readReviewed(file: string, stack: Stack, [flag]: readonly string
 
 /** Throws if the update would do anything other than what was reviewed. */
 export async function requireReviewedUpdate(stack: Stack, reviewed: Review): Promise<void> {
-    if (!matchesReview(reviewed, await reviewStack(stack))) {
+    if (!matchesReview(reviewed, await comparableReview(stack))) {
         throw new ReportedError(1);
     }
     console.error("The planned changes match the saved review.");

@@ -94,6 +94,12 @@ describe("a saved review", () => {
         assert.deepEqual(differences(readReview(file, "prod"), reviewed), []);
     });
 
+    it("is refused with the unkeyed checksums of 0.2.0", () => {
+        writeFileSync(file, JSON.stringify({ ...reviewed, checksums: { "prod-dns": "0f".repeat(32) } }));
+
+        assert.throws(() => readReview(file, "prod"), /saved by pulumi-kubeadm 0\.2\.0 .* review again/);
+    });
+
     it("is refused for another stack", () => {
         writeFileSync(file, JSON.stringify(reviewed));
 

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import type { Review } from "../../../../cli/review/review";
 import type { ScriptFolder } from "../../../support/scriptFolder";
 import { config, equippedFolder, theirs } from "../../../support/userBackend";
 
@@ -6,6 +7,7 @@ const pulumi = `
 case " $* " in
 " version ") echo v3.259.0 ;;
 *" preview "*) cat "$FOLDER/preview" ;;
+*" stack export "*) cat "$FOLDER/export" ;;
 *" stack output "*) echo '{}' ;;
 esac`;
 
@@ -15,6 +17,7 @@ describe("npm start -- --reviewed", () => {
     beforeEach(() => {
         folder = equippedFolder(pulumi);
         folder.write("Pulumi.dev.yaml", config);
+        folder.write("export", stateWith("first seed"));
         folder.write("preview", previewOf("worker-3", "secret one"));
         assert.equal(folder.bash("pulumi-kubeadm review --save reviewed.json", theirs).status, 0);
     });
@@ -52,6 +55,16 @@ describe("npm start -- --reviewed", () => {
         assert.match(run.stderr, /^~ worker-3: same operations as in the saved review, but a secret or /m);
         assert.doesNotMatch(run.stdout + run.stderr + folder.read("reviewed.json"), /secret (one|two)/);
         assert.deepEqual(updates(), []);
+    });
+
+    it("gets the key of the checksums from the state, and does not save it", () => {
+        folder.write("export", stateWith("second seed"));
+
+        const run = folder.bash("pulumi-kubeadm review --json", theirs);
+
+        const [before, after] = [folder.read("reviewed.json"), run.stdout].map((json) => JSON.parse(json) as Review);
+        assert.notDeepEqual(after?.checksums, before?.checksums);
+        assert.deepEqual({ ...after, checksums: {} }, { ...before, checksums: {} });
     });
 
     it("refuses an update whose review had errors", () => {
@@ -107,6 +120,19 @@ describe("npm start -- --reviewed", () => {
 function previewOf(node: string, secret: string): string {
     const urn = `urn:pulumi:dev::pulumi-kubeadm::kubeadm:index:Node::${node}`;
     const preview = { steps: [{ op: "create", urn }] };
-    const plan = { resourcePlans: { [urn]: { goal: { inputDiff: { adds: { secret } } }, steps: ["create"] } } };
+    const plan = {
+        resourcePlans: { [urn]: { goal: { inputDiff: { adds: { stdin: asSecret(secret) } } }, steps: ["create"] } },
+    };
     return [preview, plan].map((part) => `${JSON.stringify(part, undefined, 4)}\n`).join("");
+}
+
+/** The export of a stack whose cluster has this encryption seed. */
+function stateWith(seed: string): string {
+    const type = "random:index/randomPassword:RandomPassword";
+    const urn = `urn:pulumi:dev::pulumi-kubeadm::kubeadm:index:Pki$${type}::dev-pki-encryption-seed`;
+    return JSON.stringify({ deployment: { resources: [{ urn, type, outputs: { result: asSecret(seed) } }] } });
+}
+
+function asSecret(text: string): object {
+    return { "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", plaintext: JSON.stringify(text) };
 }
