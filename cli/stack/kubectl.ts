@@ -19,8 +19,7 @@ export async function withKubectl<T>(
     action: (file: string, args: readonly string[]) => Promise<T>,
     beforePulumi?: (stack: Stack) => void,
 ): Promise<T> {
-    // Keep kubectl's discovery cache out of ~/.kube.
-    process.env["KUBECACHEDIR"] ??= join(cacheFolder(), "kubectl");
+    redirectKubectlCache();
     if (stack.isProgram && stack.cluster === undefined) {
         const file = join(stack.folder, "kubeconfig");
         const saved = readIfPresent(file);
@@ -52,6 +51,11 @@ export async function withKubectl<T>(
             ...(server === undefined ? [] : ["--server", server]),
         ]);
     });
+}
+
+/** Keeps the discovery cache of every kubectl that this process starts out of ~/.kube. */
+export function redirectKubectlCache(): void {
+    process.env["KUBECACHEDIR"] ??= join(cacheFolder(), "kubectl");
 }
 
 /** The running Kubernetes version according to `.state/STACK`; empty if the state is elsewhere or unreadable. */

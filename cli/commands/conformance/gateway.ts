@@ -6,7 +6,7 @@ import { chooseSource } from "../../setup/source";
 import type { SourceOptions } from "../../setup/sourceOptions";
 import { displayPath, resultsFolder } from "../../stack/clusterFiles";
 import { nodesOf } from "../../stack/described";
-import { findKubectl } from "../../stack/kubectl";
+import { findKubectl, redirectKubectlCache } from "../../stack/kubectl";
 import { openCluster, summarizeCluster } from "../../stack/openCluster";
 import type { Stack } from "../../stack/stack";
 import { withTunnel } from "../../stack/tunnel";
@@ -20,6 +20,7 @@ interface Options extends SourceOptions {
 
 /** Runs Gateway API's core HTTP tests, prints a summary, and returns the exit code. */
 export async function runGatewayConformance(stack: Stack, { source, only }: Options): Promise<number> {
+    redirectKubectlCache();
     const opened = await openCluster(stack);
     const summary = summarizeCluster(stack, opened.cluster);
     return withTunnel(opened, async ({ server, problem }) => {

@@ -7,6 +7,7 @@ import type { SourceOptions } from "../../setup/sourceOptions";
 import type { Cluster } from "../../stack/cluster";
 import { displayPath, resultsFolder } from "../../stack/clusterFiles";
 import { nodesOf } from "../../stack/described";
+import { redirectKubectlCache } from "../../stack/kubectl";
 import { openWithInventory, summarizeCluster } from "../../stack/openCluster";
 import type { Stack } from "../../stack/stack";
 import { withTunnel } from "../../stack/tunnel";
@@ -23,6 +24,7 @@ interface Options extends Request, SourceOptions {
 
 /** Runs the suite, prints a summary, and returns the exit code. */
 export async function runConformance(stack: Stack, options: Options): Promise<number> {
+    redirectKubectlCache();
     const opened = await openWithInventory(stack);
     const { cluster, described, keyFolder } = opened;
     const refusal = refusalOf(options, described);

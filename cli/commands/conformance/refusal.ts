@@ -12,9 +12,11 @@ export interface Request {
 /** Returns an error message if the conformance suite cannot run with these options on this cluster. */
 export function refusalOf({ parallel, whole, only, yes }: Request, described: Described): string | undefined {
     const nodes = nodesOf(described);
+    const hasWorkers = nodes.some(({ role }) => role === "worker");
     const schedulable = nodes.filter(({ name, role }) => {
         const taints = described.inventory?.nodes.get(name)?.taints;
-        return role === "worker" || (taints !== undefined && acceptsPods(taints));
+        // Without recorded taints, assume the defaults: control planes are tainted only if there are workers.
+        return taints === undefined ? role === "worker" || !hasWorkers : acceptsPods(taints);
     });
     if (!/^[1-9]\d?$/.test(parallel)) {
         return `--parallel is "${parallel}"; it must be a number from 1 to 99`;
@@ -25,8 +27,8 @@ export function refusalOf({ parallel, whole, only, yes }: Request, described: De
     if (new Set(nodes.map(({ version }) => version)).size !== 1) {
         return "the nodes have different versions of Kubernetes; complete the upgrade first";
     }
-    if ((schedulable.length || nodes.length) < 2 && described.autoscalingPools.length === 0) {
-        return "the suite needs two schedulable nodes, and the cluster has one; set workerNodes to 2 or more";
+    if (schedulable.length < 2 && described.autoscalingPools.length === 0) {
+        return `the suite needs two schedulable nodes, and the cluster has ${schedulable.length}; add workers without taints`;
     }
     return yes
         ? undefined
