@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { AwsSecurityGroups } from "../../../../components/platforms/aws/securityGroups";
 import { groupsOf, type Rule, type RuleArgs, rulesOf } from "../../../../components/platforms/aws/securityRules";
+import { tagsOf } from "../../../../components/platforms/aws/tags";
+import { mockPulumi } from "../../../support/mockPulumi";
 
 const small: RuleArgs = { etcd: "stacked", cni: "flannel", isPublic: false };
 const anyArgs: fc.Arbitrary<RuleArgs> = fc.record(
@@ -155,12 +158,19 @@ describe("the security group rules of a cluster on AWS", () => {
         );
     });
 
-    it("stay below AWS's limit of 60 per group", () => {
-        fc.assert(
-            fc.property(anyArgs, (args) =>
-                groupsOf(args).every((group) => rulesOf(args).filter(({ to }) => to === group).length < 60),
-            ),
-        );
+    it("fit AWS's default of 60 inbound rules per group, with 60 allowed CIDRs and 27 for the ingress", async () => {
+        const cidrs = (length: number): string[] => Array.from({ length }, (_, index) => `203.0.113.${index}/32`);
+        const engine = await mockPulumi();
+        const nodeGroups = ["controlPlane", "worker"] as const;
+        const ingress = { isPublic: false, cidrs: cidrs(27), nodes: [], pools: [], nodeGroups };
+        const args = { etcd: "external", cni: "cilium", isPublic: true, ingress } as const;
+
+        new AwsSecurityGroups("groups", { ...args, allowedCidrs: cidrs(60), vpcId: "vpc", tags: tagsOf("dev") }, {});
+
+        const groups = (await engine.resources())
+            .filter(({ type }) => type.endsWith(":SecurityGroupIngressRule"))
+            .map(({ inputs }) => inputs["securityGroupId"]);
+        assert.equal(Math.max(...groups.map((group) => groups.filter((other) => other === group).length)), 60);
     });
 });
 
