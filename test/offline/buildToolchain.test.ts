@@ -44,10 +44,6 @@ describe("build-toolchain.sh", () => {
         builder.write("broken", "command");
 
         const failed = builder.run("offline/build-toolchain.sh");
-        // The failure cancels the build of the language host if that is still running.
-        const hasHost = readdirSync(builder.path("cache/offline/products")).some((name) =>
-            /^language-nodejs-\w+$/.test(name),
-        );
         builder.write("broken", "");
         builder.write("builds", "");
         const repaired = builder.run("offline/build-toolchain.sh");
@@ -56,7 +52,7 @@ describe("build-toolchain.sh", () => {
         assert.match(failed.stderr, /command plugin: failed after \d+ s: the Go module proxy refused a module \(403\)/);
         assert.match(failed.stderr, / {4}go: reading example\.zip: 403 Forbidden\n {4}The whole log: \S+\.log\./);
         assert.equal(repaired.status, 0, repaired.stderr);
-        assert.deepEqual(builder.lines("builds"), hasHost ? ["command"] : ["command", "language-nodejs"]);
+        assert.deepEqual(builder.lines("builds"), ["command"]);
     });
 
     it("reports the required Go version", () => {

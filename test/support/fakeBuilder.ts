@@ -75,7 +75,8 @@ build-*)
   if [[ $module == "$(cat "$here/broken")" ]]; then
     # A failure ends the steps beside it, so those of this test come to their end first.
     for _ in {1..12000}; do
-      compgen -G "$here/cache/offline/products/providers-????????????" >/dev/null && break
+      compgen -G "$here/cache/offline/products/providers-????????????" >/dev/null &&
+        compgen -G "$here/cache/offline/products/language-nodejs-????????????" >/dev/null && break
       sleep 0.05
     done
     echo "go: reading example.zip: 403 Forbidden"
