@@ -5,6 +5,7 @@
 import { statSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { execa } from "execa";
+import { messageOf } from "../config/values/readers";
 import { DebianSystem, type Suite, suites } from "./support/systems/debianSystem";
 
 const logins = ["login", "sshAgent"].map((name) => `test/components/machine/${name}.sh.test.ts`);
@@ -61,6 +62,6 @@ async function test(suite: Suite, runs: readonly (readonly string[])[]): Promise
 }
 
 main().catch((error: unknown) => {
-    console.error(error instanceof Error ? error.message : error);
+    console.error(messageOf(error));
     process.exitCode = 1;
 });

@@ -4,14 +4,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { execa } from "execa";
-import type { ClusterOutputs } from "../../../cli/stack/cluster";
-import { parseCluster } from "../../../cli/stack/parseCluster";
-import { loginArguments, strictOptions } from "../../../cli/stack/ssh";
 import type { Script } from "../../../components/machine/script";
 import { SshServer } from "../../contract/support/sshServer";
-import { machineAccess, outputsWithAccess } from "../../support/clusterStack";
 import { keyPair } from "../../support/keyPair";
 import { programScript } from "../../support/programScripts";
+import { runThroughBastion } from "../../support/throughBastion";
 
 describe("logins with a stored key and this computer's OpenSSH", () => {
     const [machineKey, bastionKey] = [keyPair(), keyPair()];
@@ -99,19 +96,7 @@ describe("logins with a stored key and this computer's OpenSSH", () => {
     });
 
     it("run a command of the CLI through a bastion", async () => {
-        const way = { host: "127.0.0.1", port: machine.port, hostKey: machine.hostKey };
-        const machines = [
-            machineAccess("worker-1", "worker", { ...way, bastion: "admin" }),
-            machineAccess("admin", "bastion", way),
-        ];
-        const outputs = outputsWithAccess(1, { loginKey: machineKey.private, machines });
-        const cluster = parseCluster(outputs as unknown as ClusterOutputs);
-        const [worker = assert.fail()] = cluster.machines;
-        writeFileSync(join(folder, "known_hosts"), cluster.knownHosts ?? "");
-        writeFileSync(join(folder, worker.keyFile ?? assert.fail()), machineKey.private, { mode: 0o600 });
-        const args = [...strictOptions(), ...loginArguments(worker), "echo hello"];
-
-        const { stdout } = await execa("ssh", args, { cwd: folder, input: "" });
+        const stdout = await runThroughBastion(machine, folder, machineKey.private, "echo hello");
 
         assert.deepEqual([stdout, machine.logins], ["hello", 2]);
     });

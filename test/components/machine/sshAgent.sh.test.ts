@@ -5,16 +5,13 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { execa } from "execa";
-import type { ClusterOutputs } from "../../../cli/stack/cluster";
-import { parseCluster } from "../../../cli/stack/parseCluster";
 import { setProgramEnvironment } from "../../../cli/stack/pulumi";
-import { loginArguments, strictOptions } from "../../../cli/stack/ssh";
 import { revealAgent } from "../../../cli/stack/sshAgent";
 import { requireAgent } from "../../../components/machine/sshAgent";
 import { SshServer } from "../../contract/support/sshServer";
-import { machineAccess, outputsWithAccess } from "../../support/clusterStack";
 import { keyPair } from "../../support/keyPair";
 import { programScript } from "../../support/programScripts";
+import { runThroughBastion } from "../../support/throughBastion";
 
 describe("logins with an SSH agent", () => {
     const key = keyPair();
@@ -51,16 +48,8 @@ describe("logins with an SSH agent", () => {
 
     it("run a command of the CLI through a bastion", async () => {
         add(key.private);
-        const way = { host: "127.0.0.1", port: server.port, hostKey: server.hostKey };
-        const machines = [
-            machineAccess("worker-1", "worker", { ...way, bastion: "admin" }),
-            machineAccess("admin", "bastion", way),
-        ];
-        const cluster = parseCluster(outputsWithAccess(1, { loginKey: "", machines }) as unknown as ClusterOutputs);
-        writeFileSync(join(folder, "known_hosts"), cluster.knownHosts ?? "");
-        const args = [...strictOptions(), ...cluster.machines.slice(0, 1).flatMap(loginArguments), "echo hello"];
 
-        const { stdout } = await execa("ssh", args, { cwd: folder, input: "" });
+        const stdout = await runThroughBastion(server, folder, "", "echo hello");
 
         assert.deepEqual([stdout, server.logins], ["hello", 2]);
     });
