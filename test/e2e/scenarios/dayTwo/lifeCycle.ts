@@ -1,30 +1,33 @@
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { defaultKubernetes } from "../../../../base/kubernetes";
-import { previousRelease, programOf } from "../../../support/earlierRelease";
-import { isSettled } from "../../support/change";
+import { lastRelease, programOf } from "../../../support/earlierRelease";
+import { isSettled, underTraffic } from "../../support/change";
+import { controlPlanes } from "../../support/clusters";
+import { lines } from "../../support/command";
+import { survivesCrashOf } from "../../support/deadControlPlane";
 import { hardeningHolds } from "../../support/hardening";
 import { isClear } from "../../support/hostSettings";
 import { HostsCluster } from "../../support/hostsCluster";
+import { controlPlanesAre } from "../../support/nodes";
 import { dataOf, restore, write } from "../../support/restores";
 
 const from = "1.36.4";
 const to = defaultKubernetes;
+const nodes = [...controlPlanes, "worker-1"];
+const machines = ["load-balancer", ...nodes];
 
-describe("the life cycle of a hardened single-node cluster on platform hosts", () => {
-    const site = new HostsCluster("e2e-life", 241, ["load-balancer", "control-plane-1"]);
-    const { cluster } = site;
-    const get = (path: string, ...what: string[]): Promise<string> =>
-        cluster.kubectl(["get", ...what, "--all-namespaces", "--output", `jsonpath={.items[*].${path}}`]);
-    /** A drain evicts this pod, so its uid shows whether the node was drained. */
-    const evictablePod = (): Promise<string> =>
-        get("metadata.uid", "pods", "--selector=k8s-app=pulumi-kubeadm-metrics-server");
+const site = new HostsCluster("e2e-life", 241, machines);
+const { cluster } = site;
+
+describe("the life cycle of a hardened cluster with three control planes and a worker on platform hosts", function () {
+    this.bail(true);
     let earlier = "";
     let backup: string;
 
     before(async function () {
-        earlier = programOf(previousRelease, this);
-        await site.start({ controlPlaneNodes: 1, workerNodes: 0, hardened: true, kubernetesVersion: from });
+        earlier = programOf(lastRelease, this);
+        await site.start({ controlPlaneNodes: 3, workerNodes: 1, hardened: true, kubernetesVersion: from });
     });
 
     after(async () => {
@@ -32,34 +35,52 @@ describe("the life cycle of a hardened single-node cluster on platform hosts", (
         rmSync(earlier, { recursive: true, force: true });
     });
 
-    it("is created with the previous release", async () => {
+    it("is created with the last release", async () => {
         await cluster.upWith(earlier);
 
         await write(cluster, "before");
-        assert.deepEqual(await cluster.readyNodes(), ["control-plane-1"]);
+        assert.deepEqual(await cluster.readyNodes(), nodes);
+        await cluster.kubectl(["wait", "pods", "--all", "--all-namespaces", "--for=condition=Ready", "--timeout=300s"]);
     });
 
-    it("migrates to this release without a drain, and without an upgrade although no version is set", async () => {
-        const pod = await evictablePod();
+    it("is updated to this release without a cordon or a restart, or an upgrade although no version is set", async () => {
+        const podsBefore = await pods();
+        const began = await resourceVersion();
         cluster.configure({ kubernetesVersion: undefined, deletionProtection: true });
 
         await cluster.start().succeeds();
 
-        assert.notEqual(pod, "");
-        assert.equal(await evictablePod(), pod);
-        assert.equal(await get("status.nodeInfo.kubeletVersion", "nodes"), `v${from}`);
+        assert.deepEqual(await cordonedSince(began), []);
+        assert.deepEqual(await pods(), podsBefore);
+        await kubeletsHave(from);
+        assert.deepEqual(await cluster.predictedSteps(), []);
     });
 
-    it("is upgraded", async () => {
-        const pod = await evictablePod();
+    it("would show even a brief cordon", async () => {
+        const began = await resourceVersion();
+
+        await cluster.kubectl(["cordon", "worker-1"]);
+        await cluster.kubectl(["uncordon", "worker-1"]);
+
+        assert.deepEqual(await cordonedSince(began), ["worker-1"]);
+    });
+
+    it("is drained and upgraded, including its worker, while the API stays available", async () => {
+        const evictable = (): Promise<string[]> => pods("--selector=k8s-app=pulumi-kubeadm-metrics-server");
+        const uidOf = ([pod = ""]: readonly string[]): string => pod.split(" ")[1] ?? assert.fail("no such pod");
+        const [uidBefore, serialBefore] = [uidOf(await evictable()), await serial()];
         cluster.configure({ kubernetesVersion: to });
 
-        await cluster.start().succeeds();
+        await underTraffic(cluster.api, 5, () => cluster.start().succeeds());
 
-        assert.notEqual(await evictablePod(), pod);
-        assert.equal(await get("status.nodeInfo.kubeletVersion", "nodes"), `v${to}`);
-        assert.equal(await get("data.serial", "configmaps"), "2");
+        await kubeletsHave(to);
+        assert.deepEqual(await list("{.metadata.name}{.spec.unschedulable}", "nodes"), nodes);
+        assert.notEqual(uidOf(await evictable()), uidBefore);
+        assert.equal(await serial(), serialBefore + 1);
     });
+
+    it("keeps its API while a control plane is dead, which rejoins by itself", () =>
+        survivesCrashOf(cluster, "control-plane-1"));
 
     it("is backed up, and not restored while it runs", async () => {
         backup = await cluster.backup();
@@ -69,22 +90,26 @@ describe("the life cycle of a hardened single-node cluster on platform hosts", (
         assert.match(await cluster.start().fails(), /deletionProtection: the cluster e2e-life is running/);
     });
 
-    it("loses its only control plane, and is restored with the same kubeconfig", async () => {
+    it("loses all control planes, and is restored with the same kubeconfig", async () => {
         const { api } = cluster;
-        await site.reinstall("control-plane-1");
+        await Promise.all(controlPlanes.map((name) => site.reinstall(name)));
 
         await restore(cluster, backup);
 
         assert.deepEqual(await dataOf(api), ["before"]);
+        await controlPlanesAre(cluster, [1, 2, 3]);
         await isSettled(cluster);
     });
 
-    it("runs workloads", async () => {
-        await cluster.kubectl(["rollout", "status", "--namespace=kube-system", "deployment/coredns", "--timeout=120s"]);
+    it("runs a new pod on its worker, which resolves a Service's name", async () => {
+        const script =
+            "until /bin/busybox nslookup kubernetes.default.svc.cluster.local; do /bin/busybox sleep 1; done";
+        const flags = ["--restart=Never", "--image", await cluster.imageWithShell(), "--command"];
 
-        const places = await get("spec.nodeName", "pods", "--selector", "k8s-app=kube-dns");
+        await cluster.kubectl(["run", "lookup", ...flags, "--", "/bin/busybox", "sh", "-c", script]);
 
-        assert.deepEqual(new Set(places.split(" ")), new Set(["control-plane-1"]));
+        await cluster.kubectl(["wait", "pod/lookup", "--for=jsonpath={.status.phase}=Succeeded", "--timeout=300s"]);
+        assert.deepEqual(await list("{.spec.nodeName}", "pods", "--selector=run=lookup"), ["worker-1"]);
     });
 
     it("encrypts Secrets, audits who created them, and refuses privileged pods", () => hardeningHolds(cluster));
@@ -96,6 +121,63 @@ describe("the life cycle of a hardened single-node cluster on platform hosts", (
 
         await cluster.stop();
 
-        await isClear({ on: (_, script) => cluster.onMachine("control-plane-1", script) }, 0);
+        for (const machine of machines) {
+            await isClear({ on: (_, script) => cluster.onMachine(machine, script) }, 0);
+        }
     });
 });
+
+/** One line of `fields` for each object. */
+async function list(fields: string, ...what: string[]): Promise<string[]> {
+    const output = `jsonpath={range .items[*]}${fields}{"\\n"}{end}`;
+    return lines(await cluster.kubectl(["get", ...what, "--all-namespaces", "--output", output]));
+}
+
+/** The name, UID and restart counts of each pod. */
+function pods(...flags: string[]): Promise<string[]> {
+    return list("{.metadata.name} {.metadata.uid} {.status.containerStatuses[*].restartCount}", "pods", ...flags);
+}
+
+async function kubeletsHave(version: string): Promise<void> {
+    assert.deepEqual(
+        await list("{.metadata.name} {.status.nodeInfo.kubeletVersion}", "nodes"),
+        nodes.map((name) => `${name} v${version}`),
+    );
+}
+
+/** The serial of the state, as the cluster has recorded it. */
+async function serial(): Promise<number> {
+    const [text = ""] = await list(
+        "{.data.serial}",
+        "configmaps",
+        "--field-selector=metadata.name=pulumi-kubeadm-state",
+    );
+    assert.match(text, /^\d+$/);
+    return Number(text);
+}
+
+async function resourceVersion(): Promise<string> {
+    // A NodeList.
+    const { metadata } = JSON.parse(await cluster.api.get("/api/v1/nodes")) as {
+        metadata: { resourceVersion: string };
+    };
+    return metadata.resourceVersion;
+}
+
+/** A line of a watch of Nodes. */
+interface NodeEvent {
+    readonly type: string;
+    readonly object: { readonly metadata: { readonly name: string }; readonly spec: { readonly unschedulable?: true } };
+}
+
+/** The nodes that were unschedulable at any time after a resource version. A watch replays every change since then. */
+async function cordonedSince(version: string): Promise<string[]> {
+    const path = `/api/v1/nodes?watch=true&resourceVersion=${version}&timeoutSeconds=2`;
+    const text = await cluster.kubectl(["get", "--raw", path]);
+    const events = lines(text)
+        .filter(Boolean)
+        .map((line) => JSON.parse(line) as NodeEvent);
+    // An API server that has restarted no longer has the changes.
+    assert.ok(!events.some(({ type }) => type === "ERROR"), text);
+    return [...new Set(events.flatMap(({ object }) => (object.spec.unschedulable ? [object.metadata.name] : [])))];
+}
