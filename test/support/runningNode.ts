@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import type { Value } from "../../components/machine/script";
 import { type FakeNode, fakeNode, type Run, type StubBody } from "./fakeNode";
 import { programScript } from "./programScripts";
 import { type Functions, nothing, withFunctions } from "./withFunctions";
@@ -149,7 +150,7 @@ function installedNode(role: "control-plane" | "worker", functions: Functions = 
         settle: (values, before = "") =>
             node.run(
                 { render: (all) => `${before}\n${script.render(all)}` },
-                { ...valuesOf(node, role), ...values },
+                { ...settleValues(node, role), ...values },
                 "update",
             ),
         kubeadm: () => node.calls("kubeadm").map((line) => line.replace(/^kubeadm | --config FILE$/g, "")),
@@ -193,7 +194,8 @@ function controlPlaneFiles(node: FakeNode): void {
     node.write("/proc/7/cgroup", "0::/kubepods.slice/kubepods-burstable-pod1.slice/cri-containerd-1.scope\n");
 }
 
-function valuesOf(node: FakeNode, role: "control-plane" | "worker") {
+/** The values of settle.sh that describe the node as it is. */
+export function settleValues(node: FakeNode, role: "control-plane" | "worker"): Record<string, Value> {
     const common = {
         NODE: `${role}-1`,
         ROLE: role,

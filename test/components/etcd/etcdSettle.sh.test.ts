@@ -1,41 +1,13 @@
-import { createHash } from "node:crypto";
 import assert from "node:assert/strict";
+import { etcdDownload, etcdFiles as files, etcdMachine, release } from "../../support/etcdMachine";
 import { changesOf, externalEtcd } from "../../support/externalEtcd";
-import { type FakeNode, fakeNode, type Run } from "../../support/fakeNode";
+import type { FakeNode, Run } from "../../support/fakeNode";
 import { programScript } from "../../support/programScripts";
 
-const release = "site/etcd-v3.7.3-linux-amd64.tar.gz";
 const unit = "/etc/systemd/system/etcd.service";
 const pki = "/etc/etcd/pki";
 const before = "/var/lib/pulumi-kubeadm/etcd-before";
-const files = {
-    PKI_NAMES: ["ca.crt", "server.crt", "server.key"],
-    PKI_CONTENTS: ["the CA", "the certificate", "the key"],
-    ETCD_UNIT: "the unit",
-};
 const certificates = /^chown etcd: \S+\/(\S+\.(?:crt|key))\.new$/;
-
-/** A machine with a mirror that has the release. */
-function machine(): FakeNode {
-    const node = fakeNode();
-    node.write(`/opt/mirror/${release}`, "release");
-    node.write("/opt/mirror/SHA256SUMS", `${createHash("sha256").update("release").digest("hex")}  ${release}\n`);
-    node.stub("curl", `cp '${node.path("/opt/mirror/SHA256SUMS")}' '${node.path("/run/pulumi-kubeadm.sums")}'`);
-    node.stub("tar", 'mkdir "$5/etcd"; for name in etcd etcdctl etcdutl; do echo "3.7.3 $name" >"$5/etcd/$name"; done');
-    node.stub("getent", "exit 2");
-    ["useradd", "chown"].forEach((command) => {
-        node.stub(command);
-    });
-    return node;
-}
-
-function download(node: FakeNode) {
-    return {
-        MIRROR: `file://${node.path("/opt/mirror")}`,
-        MIRROR_STAYS: true,
-        DOWNLOADS: [`etcd amd64 ${release} - -`],
-    };
-}
 
 function record(name: string): string {
     return `/usr/local/lib/pulumi-kubeadm/${name}`;
@@ -50,7 +22,7 @@ describe("etcd-prepare.sh", () => {
     let node: FakeNode;
 
     beforeEach(() => {
-        node = machine();
+        node = etcdMachine();
     });
 
     it("installs etcd's user, binaries, certificates and unit, and starts nothing", () => {
@@ -175,7 +147,7 @@ describe("etcd-prepare.sh", () => {
             NODE: "etcd-1",
             ADDRESS: "10.0.0.31",
             ETCD_CA: "the CA",
-            ...download(node),
+            ...etcdDownload(node),
             ...files,
         });
     }
@@ -186,7 +158,7 @@ describe("etcd-settle.sh", () => {
     let node: FakeNode;
 
     beforeEach(() => {
-        node = machine();
+        node = etcdMachine();
         externalEtcd(node, ["1", "2", "3"]);
         node.write("/opt/etcd/status", [1, 2, 3].map((number) => `https://x, ${number}, 3.6.14, rest\n`).join(""));
         files.PKI_NAMES.forEach((name, index) => {
@@ -344,7 +316,7 @@ describe("etcd-settle.sh", () => {
                 SNAPSHOT_CALENDAR: "",
                 SNAPSHOT_DELAY_SECONDS: "",
                 SNAPSHOT_KEEP: "28",
-                ...download(node),
+                ...etcdDownload(node),
                 ...files,
                 ...changes,
             },
