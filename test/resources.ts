@@ -1,9 +1,9 @@
-import { createHash } from "node:crypto";
 import { cpSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { mock } from "node:test";
 import * as pulumi from "@pulumi/pulumi";
+import { hashOf } from "../components/machine/script";
 import program from "../index";
 import { awsOutputs, awsResults, bastionKeyOf } from "./support/awsOutputs";
 import { hostsOf } from "./support/hosts";
@@ -66,7 +66,9 @@ function print(kind: string, resources: readonly RegisteredResource[], wanted?: 
     for (const { type, name, parent, inputs, options } of resources) {
         const text = JSON.stringify({ parent, inputs, options }, null, 2);
         if (wanted === undefined) {
-            console.log([kind, type, name, createHash("sha256").update(text).digest("hex").slice(0, 16)].join("  "));
+            // A script with an intent counts by that alone.
+            const compared = text.replace(/("stdin": "# intent \w+).*/, "$1");
+            console.log([kind, type, name, hashOf(compared).slice(0, 16)].join("  "));
         } else if (name === wanted) {
             console.log(`${kind}  ${type}  ${name}\n${text.replaceAll(String.raw`\n`, "\n")}`);
         }

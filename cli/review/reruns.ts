@@ -1,4 +1,5 @@
-import { parseRevisions } from "../../components/workers/revisions";
+import { join, membership, prepare, rollout, settle, stepOfResource } from "../../components/node/stepList";
+import { parseChecksums } from "../../components/workers/checksums";
 import { poolOfName } from "../../config/pools";
 import { byNumber } from "./names";
 import { type ClusterSteps, isNodeCommand, isPool, nodeCommand, nodesWith, stayingNodes } from "./nodes";
@@ -9,23 +10,12 @@ interface Rerun {
     readonly script: string;
 }
 
-/** The text that the review shows when a script runs again on an existing machine, by script name. */
-const scriptDescriptions: Readonly<Record<string, string>> = {
-    haproxy: "HAProxy reloads, connections stay open",
-    membership: "the configured labels and taints are applied",
-    prepare: "its operating system is checked, and reconfigured where needed",
-    rollout: "its pool's interrupted update resumes, and the node is reconfigured if needed",
-    sysctls: "its kernel parameters are reapplied without a restart",
-    "sysctls-globs": "its kernel parameters are reapplied without a restart",
-    settle: "its configuration is reconciled, and services restart if needed",
-};
-
 /** Maps each existing machine's name to a description of the setup scripts that the update will rerun on it. */
 export function reruns(cluster: ClusterSteps): Map<string, string> {
     const byNode = new Map<string, Set<string>>();
     for (const { node, script } of [...machineReruns(cluster.steps), ...workerReruns(cluster)]) {
         const texts = byNode.get(node) ?? new Set();
-        byNode.set(node, texts.add(scriptDescriptions[script] ?? `${script} runs again`));
+        byNode.set(node, texts.add(stepOfResource(`${node}-${script}`)?.review ?? `${script} runs again`));
     }
     return new Map([...byNode].map(([node, texts]) => [node, [...texts].join(", ")]));
 }
@@ -50,12 +40,12 @@ function workerReruns(cluster: ClusterSteps): Rerun[] {
         .filter((step) => isPool(parentOf(step)) && isNodeCommand(step.urn))
         .sort((one, other) => byNumber(one.urn, other.urn));
     const renewed = ["create", "replace", "create-replacement"].flatMap((op) =>
-        nodesWith(steps, op, ["prepare", "join"]),
+        nodesWith(steps, op, [prepare.name, join.name]),
     );
     return [
         ...steps.filter(runsAgain).flatMap(({ urn }) => nodeCommand(urn) ?? []),
         ...steps
-            .filter((step) => step.urn.endsWith("-rollout") && (step.op === "create" || runsAgain(step)))
+            .filter((step) => stepOfResource(step.urn) === rollout && (step.op === "create" || runsAgain(step)))
             .flatMap((step) => rolloutReruns(step, { staying, renewed })),
     ].filter(({ node }) => staying.includes(node));
 }
@@ -69,17 +59,17 @@ function rolloutReruns(
     { urn, oldState, newState }: Step,
     { staying, renewed }: Readonly<Record<"staying" | "renewed", readonly string[]>>,
 ): Rerun[] {
-    const isInPool = (node: string): boolean => `${poolOfName(node)}-rollout` === nameOf(urn);
+    const isInPool = (node: string): boolean => `${poolOfName(node)}-${rollout.name}` === nameOf(urn);
     const [from, to] = [stdinOf(oldState), stdinOf(newState)];
-    const [before, after] = [parseRevisions(from), parseRevisions(to)];
+    const [before, after] = [parseChecksums(from), parseChecksums(to)];
     const resumes = from === to && !renewed.some(isInPool);
     return staying.filter(isInPool).flatMap((node) => {
         const [was, is] = [before.get(node), after.get(node)];
         // `machine` is a checksum of the worker's configuration. If it is changed or unknown, expect "settle" to rerun.
         if (is === undefined || was?.machine !== is.machine || renewed.includes(node)) {
-            return [{ node, script: "settle" }];
+            return [{ node, script: settle.name }];
         }
-        const scripts = [...(resumes ? ["rollout"] : []), ...(was.node === is.node ? [] : ["membership"])];
+        const scripts = [...(resumes ? [rollout.name] : []), ...(was.node === is.node ? [] : [membership.name])];
         return scripts.map((script) => ({ node, script }));
     });
 }

@@ -21,10 +21,14 @@ export async function comparableReview(stack: Stack): Promise<Review> {
 }
 
 /** Runs `pulumi preview`. The result contains secrets. */
-export async function previewStack(stack: Stack, flags: readonly string[] = []): Promise<Preview> {
+export async function previewStack(
+    stack: Stack,
+    flags: readonly string[] = [],
+    more: Readonly<Record<string, string>> = {},
+): Promise<Preview> {
     // The preview's JSON omits policy violations, so they are read from --event-log, which needs PULUMI_DEBUG_COMMANDS.
     const events = hasPolicies(stack) ? ["--event-log", "/dev/stdout", "--color", "never"] : [];
-    const env = { ...reviewEnvironment, ...(events.length === 0 ? {} : { PULUMI_DEBUG_COMMANDS: "true" }) };
+    const env = { ...reviewEnvironment, ...more, ...(events.length === 0 ? {} : { PULUMI_DEBUG_COMMANDS: "true" }) };
     // The plan contains plaintext secrets, so it is read from Pulumi's stdout and never written to disk.
     const preview = ["preview", ...flags, "--json", ...events, "--show-secrets", "--save-plan", "/dev/stdout"];
     const args = pulumiArguments(stack, [...preview, ...(await policyFlags(stack, flags))]);

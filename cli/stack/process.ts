@@ -38,8 +38,18 @@ export async function capture(file: string, args: readonly string[], options: Ca
  * Runs a program on this terminal and returns its exit code. On Ctrl-C, the child receives the signal and this process
  * waits for the child to exit, so that Pulumi can finish its current operations and release its lock.
  */
-export async function runForeground(file: string, args: readonly string[]): Promise<number> {
-    const child = execa(file, args, { stdio: "inherit", reject: false, cleanup: false, forceKillAfterDelay: false });
+export async function runForeground(
+    file: string,
+    args: readonly string[],
+    env: Readonly<Record<string, string>> = {},
+): Promise<number> {
+    const child = execa(file, args, {
+        stdio: "inherit",
+        env,
+        reject: false,
+        cleanup: false,
+        forceKillAfterDelay: false,
+    });
     const keepWaiting = (): void => undefined;
     const forward = (): void => void child.kill("SIGTERM");
     process.on("SIGINT", keepWaiting).on("SIGTERM", forward);

@@ -1,4 +1,5 @@
 import { basename, join } from "node:path";
+import { replaceEnvironment } from "../../components/machine/intent";
 import { requireAgent } from "../../components/machine/sshAgent";
 import { usesBuiltInBackend } from "./backend";
 import { ReportedError } from "./command";
@@ -52,7 +53,7 @@ export async function runPulumi(stack: Stack, args: readonly string[]): Promise<
     if (stack.isProgram && changesMachines(args) && configuredLogin(stack) === "agent") {
         requireAgent();
     }
-    const exitCode = await runForeground("pulumi", pulumiArguments(stack, args));
+    const exitCode = await runForeground("pulumi", pulumiArguments(stack, args), replaceEnvironment(args));
     if (exitCode !== 0) {
         throw new ReportedError(exitCode);
     }

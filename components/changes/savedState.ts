@@ -1,4 +1,4 @@
-import type { Revision } from "../cluster/stateRecord";
+import type { StateVersion } from "../cluster/stateRecord";
 import type { Connection } from "../machine/machine";
 import { publicKeyOf } from "../pki/certificates";
 import { fingerprint, type Fingerprints, givenKeys, permanentKeys } from "../pki/fingerprints";
@@ -20,7 +20,7 @@ import { nameInUrn, type Resources } from "./lastOutputs";
  * Information about the cluster, read from its resources in the Pulumi state. Unlike the stack outputs, it includes
  * changes made by an interrupted `pulumi up`.
  */
-export interface SavedState extends Revision {
+export interface SavedState extends StateVersion {
     /** A random ID that links this stack to its cluster. Empty if an older pulumi-kubeadm release wrote the state. */
     readonly stackId: string;
     readonly keys: Fingerprints;
@@ -54,7 +54,7 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     // The casts below are safe: each output is a copy of a resource input that this program set.
     const connectionOf = (name: string): Connection[] =>
         [byName.get(name)?.["connection"] ?? []].flat() as Connection[];
-    const revision = output("state-revision", "input") as Revision | undefined;
+    const revision = output("state-revision", "input") as StateVersion | undefined;
     const [origin = ""] = (output("init", "triggers") ?? []) as readonly string[];
     return {
         ...(revision ?? { serial: 0, digest: "" }),

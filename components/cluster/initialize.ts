@@ -59,7 +59,7 @@ export function initialize(args: PhaseArgs, removalMarker: pulumi.Resource): Ini
     // updated later, once the pre-upgrade checks have passed.
     const newEtcd = exists ? [] : (etcd?.settle([]) ?? []);
     // `kubeadm init` starts pods, and with dual stack it fails unless the sysctls have enabled IPv6 forwarding.
-    const ready = [...nodes.map(({ prepared }) => prepared), ...first.keys, ...first.sysctls, ...sent, ...newEtcd];
+    const ready = [...nodes.map(({ prepared }) => prepared), ...first.keys, ...first.afterPrepare, ...sent, ...newEtcd];
     const record =
         exists && args.wasObserved === true
             ? adoptionRecord(args)

@@ -11,7 +11,7 @@ import type { Fingerprints } from "../pki/fingerprints";
 const recordState = new Script("components/cluster/record-state.sh", "kubectl.sh", "kubectl-once.sh");
 
 /** Identifies a version of the stack's configuration by a counter and a hash. */
-export interface Revision {
+export interface StateVersion {
     /** A counter that increases with each `pulumi up` that changes the stack's configuration. */
     readonly serial: number;
     readonly digest: string;
@@ -62,7 +62,7 @@ export class StateRecord extends pulumi.ComponentResource {
                 script: overSsh,
                 values: {
                     NODE: args.admin.name,
-                    CLAIM: packRecordScript(args, id.hex, pulumi.output<Revision>(revision.input)),
+                    CLAIM: packRecordScript(args, id.hex, pulumi.output<StateVersion>(revision.input)),
                     ...loginValues(args.admin.connection),
                 },
                 triggers: [],
@@ -72,7 +72,7 @@ export class StateRecord extends pulumi.ComponentResource {
         );
         this.anchor = revision;
         this.isCurrent = Promise.all([resolveOutputs(revision.input), resolveOutputs(record.urn)]).then(
-            ([stored]) => (stored as Partial<Revision> | undefined)?.serial === serial,
+            ([stored]) => (stored as Partial<StateVersion> | undefined)?.serial === serial,
         );
         this.registerOutputs();
     }
@@ -81,7 +81,7 @@ export class StateRecord extends pulumi.ComponentResource {
 function packRecordScript(
     { admin, format, keys, kubeconfig }: StateRecordArgs,
     stackId: pulumi.Output<string>,
-    revision: pulumi.Output<Revision>,
+    revision: pulumi.Output<StateVersion>,
 ): pulumi.Output<string> {
     return pulumi.all([stackId, revision, keys, kubeconfig]).apply(([id, { serial, digest }, fingerprints, text]) =>
         recordState.pack({

@@ -1,8 +1,8 @@
 import { type EtcdSnapshots, minutesOf } from "../../config/values/snapshots";
-import { readScript, type Value } from "../machine/script";
+import { embedFile, type Value } from "../machine/script";
 
 /** The script that takes an etcd snapshot. It is installed on each machine that runs an etcd member. */
-const snapshotScript = readScript("components/etcd/etcd-snapshot.sh").trimEnd();
+const snapshotScript = embedFile("components/etcd/etcd-snapshot.sh");
 
 /** Builds the input variables of backup.sh for machines that run etcd. Other machines use `noBackup` instead. */
 export function backupValues({ every, keep }: EtcdSnapshots): Readonly<Record<string, Value>> {

@@ -14,7 +14,7 @@ import { type ClusterAccess, clusterAccess } from "../cluster/access";
 import { Cluster } from "../cluster/cluster";
 import { clusterDataMarker } from "../cluster/restore";
 import { StateRecord } from "../cluster/stateRecord";
-import { trackSteps } from "../machine/remoteScript";
+import { keepUnchangedSteps, trackSteps } from "../machine/remoteScript";
 import { logStepWarnings } from "../machine/stepWarnings";
 import { checkUserDataSize } from "../node/userDataSize";
 import type { MachineRecords, Platform } from "../platforms/platform";
@@ -92,7 +92,8 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
     const { origin } = after.restore;
     const data = clusterDataMarker(`${config.clusterName}-data`, asked, opts);
     const existingResources = new Set(Object.keys(resources).map(nameInUrn));
-    const records = { ...after, exists: before !== undefined, isRestored: asked, existingResources };
+    const keepSteps = keepUnchangedSteps(resources);
+    const records = { ...after, exists: before !== undefined, isRestored: asked, existingResources, keepSteps };
     const platform = await createPlatform(config, records, data);
     const steps = trackSteps();
     const warnings = logStepWarnings(Object.values(resources).map(({ outputs }) => outputs?.["stdout"]));
@@ -120,7 +121,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
             existingResources,
             prefix,
         },
-        { ...opts, transformations: [steps.transformation, warnings, ...migrations] },
+        { ...opts, transformations: [keepSteps, steps.transformation, warnings, ...migrations] },
     );
     const { fingerprints, encryptionSeed } = cluster.pki;
     const record = new StateRecord(

@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
 import { withoutDependencies } from "../../base/withoutDependencies";
 import { type HttpProxy, throughProxy } from "./httpProxy";
+import { haveSameIntent, packWithIntent, type RunInputs, stdinToSend } from "./intent";
 import type { Connection } from "./machine";
 import { ProgramStep } from "./programStep";
 import { type Script, unpack, type Value } from "./script";
@@ -27,9 +28,12 @@ export interface RemoteScriptArgs {
     readonly onCreate?: "nothing";
     /** A resource to wait for. Whenever that resource is replaced, the script runs again. */
     readonly follows?: pulumi.CustomResource;
-    /** Whether the script runs again when its text or values change. */
+    /** Whether the script runs again when its values or its revision change. */
     readonly onUpdate: "run" | "nothing";
-    /** Runs the script with the argument `delete` when this resource is deleted. */
+    /**
+     * Runs the script with the argument `delete` when this resource is deleted. Pulumi deletes with the stored stdin,
+     * so a change to the text of such a script updates the resource too.
+     */
     readonly onDelete?: "run";
 }
 
@@ -38,7 +42,7 @@ export interface RemoteScriptArgs {
  * stdin, so secrets never appear on the command line.
  */
 export class RemoteScript extends remote.Command {
-    /** The `stdin` input. It differs from the `stdin` output if Pulumi skipped this resource, as with `--target`. */
+    /** The `stdin` input. It differs from the `stdin` output if Pulumi skipped this resource or only the text changed. */
     private readonly desiredStdin: pulumi.Output<string>;
 
     constructor(name: string, args: RemoteScriptArgs, opts: pulumi.CustomResourceOptions) {
@@ -78,7 +82,7 @@ export class RemoteScript extends remote.Command {
     }
 
     /**
-     * Whether the last run used the current script and variables. False if Pulumi skipped a change, for example because
+     * Whether the last run had the current intent. False if Pulumi skipped a change, for example because
      * of `--target` or `ignoreChanges`.
      */
     async ranAsDescribed(): Promise<boolean> {
@@ -86,7 +90,7 @@ export class RemoteScript extends remote.Command {
             resolveOutputs(this.stdin).catch(() => undefined),
             resolveOutputs(this.desiredStdin),
         ]);
-        return typeof ran === "string" && ran === desired;
+        return haveSameIntent(ran, desired);
     }
 }
 
@@ -101,13 +105,39 @@ export function idAsTrigger({ id }: pulumi.CustomResource): pulumi.Output<string
     return withoutDependencies(id);
 }
 
-function stdinOf({ script, values, httpProxy }: RemoteScriptArgs): pulumi.Output<string> {
+function stdinOf({ script, values, httpProxy, onDelete }: RemoteScriptArgs): pulumi.Output<string> {
     if (typeof script === "function") {
         return pulumi.output(values).apply(script);
     }
     const step = throughProxy(httpProxy, { script, values });
     step.script.check(Object.keys(step.values));
-    return pulumi.output(step.values).apply((all) => step.script.pack(all));
+    return pulumi
+        .output(step.values)
+        .apply((all) => (onDelete === "run" ? step.script.pack(all) : packWithIntent(step.script, all)));
+}
+
+/**
+ * Keeps RemoteScripts from running again if only their text has changed. `resources` are those of the Pulumi state, by
+ * URN.
+ */
+export function keepUnchangedSteps(
+    resources: Readonly<Record<string, { readonly outputs?: RunInputs }>>,
+): pulumi.ResourceTransformation {
+    const lastRuns = new Map(
+        Object.entries(resources).map(([urn, { outputs }]) => [urn.split("command:remote:Command::")[1], outputs]),
+    );
+    return ({ resource, name, props, opts }) => {
+        const last = lastRuns.get(name);
+        if (!(resource instanceof RemoteScript) || last === undefined) {
+            return undefined;
+        }
+        const desired = props as { readonly stdin: pulumi.Output<string>; readonly triggers: unknown };
+        // Resolve the triggers separately, so that stdin neither gets their dependencies nor becomes unknown with them.
+        const stdin = desired.stdin.apply(async (text) =>
+            stdinToSend(name, { stdin: text, triggers: await resolveOutputs(desired.triggers) }, last, process.env),
+        );
+        return { props: { ...props, stdin }, opts };
+    };
 }
 
 /** Waits for a RemoteScript to finish, and returns false if it failed or was skipped. */

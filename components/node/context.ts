@@ -18,7 +18,6 @@ import { kubeletConfiguration, kubeProxyConfiguration, mergeSettings, type Setti
 import { clientUrls } from "../etcd/steps";
 import type { ClusterConfigurationArgs } from "./kubeadmConfig";
 import { setsServingCertificate } from "../../config/kubeletCertificates";
-import type { Sysctls } from "./sysctls";
 import { adminKubeconfig } from "../pki/kubeconfig";
 import type { CertificateAndKey, Pki } from "../pki/pki";
 import { signerPatch } from "../pki/pkiFiles";
@@ -50,7 +49,7 @@ export interface NodeContext extends Downloads {
     /** The images of the optional addons. */
     readonly addonImages: readonly string[];
     readonly allowCgroupV1: boolean;
-    readonly sysctls: Sysctls;
+    readonly sysctls: Readonly<Record<string, string>>;
     /** Extra containerd settings as TOML; may be empty. */
     readonly containerd: string;
     readonly registryMirrors: RegistryMirrors;

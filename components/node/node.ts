@@ -2,36 +2,17 @@ import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { initRecord } from "../machine/initRecord";
 import type { NodeArgs } from "./context";
-import {
-    admitValues,
-    drainValues,
-    hasEtcd,
-    initValues,
-    joinValues,
-    membershipValues,
-    podNetworkValues,
-    prepareValues,
-    settleValues,
-} from "./steps";
+import { hasEtcd, initValues } from "./steps";
 import { describeControlPlane } from "./description";
 import { encryptionStep } from "./encryption";
 import { needsServingCertificate } from "./serving";
-import { sysctlStep } from "./sysctls";
 import { type Machine, nodeNameOf } from "../machine/machine";
 import { kubeletCertificate } from "../pki/certificates";
 import { type CertificateAndKey, issue } from "../pki/pki";
-import { RemoteScript } from "../machine/remoteScript";
-import {
-    admit,
-    admitMember,
-    drain,
-    init,
-    joinControlPlane,
-    joinMember,
-    membership,
-    prepareScript,
-    settleScript,
-} from "./scripts";
+import { RemoteScript, type RemoteScriptArgs } from "../machine/remoteScript";
+import { reversibleSteps, runOf } from "./runStep";
+import { init } from "./scripts";
+import { admit, join, type NodeStep, prepare, settle, stepsOf } from "./stepList";
 
 /** The arguments of `Node.initializeCluster`, which runs `kubeadm init`. */
 export interface InitArgs {
@@ -51,13 +32,17 @@ export interface JoinArgs {
     readonly settlesAfter: readonly pulumi.Input<pulumi.Resource>[];
 }
 
+interface StepOptions extends Partial<Pick<RemoteScriptArgs, "follows" | "onUpdate" | "onDelete">> {
+    readonly token?: pulumi.Output<string>;
+}
+
 /** A control plane node. Its settings are registered as component inputs, so that a preview shows which ones change. */
 export class Node extends pulumi.ComponentResource {
     readonly prepared: RemoteScript;
     /** The resources that give this node the keys for encrypting Secrets. Empty if encryption is off. */
     readonly keys: readonly pulumi.Resource[];
-    /** The resources that set kernel parameters; empty if none are configured. */
-    readonly sysctls: readonly pulumi.Resource[];
+    /** The resources of the steps between prepare.sh and the join, such as those that set kernel parameters. */
+    readonly afterPrepare: readonly pulumi.Resource[];
     /** The resource that runs settle.sh, which applies the node's configuration. Set by `join()`. */
     settled?: RemoteScript;
     /** The last step of a join or an update, which waits until this node is a Ready cluster member. Set by `join()`. */
@@ -72,22 +57,13 @@ export class Node extends pulumi.ComponentResource {
     ) {
         super("kubeadm:index:Node", name, describeControlPlane(args), opts);
         this.args = needsServingCertificate(args) ? { ...args, serving: this.issueServingCertificate(args) } : args;
-        const values = { ...prepareValues(args), ...podNetworkValues(args) };
-        this.prepared = new RemoteScript(
-            `${name}-prepare`,
-            {
-                ...this.onMachine("run"),
-                script: prepareScript(args),
-                values,
-                httpProxy: args.context.httpProxy,
-                limitSeconds: 900,
-            },
-            { parent: this, dependsOn: [...args.dependsOn] },
-        );
+        this.prepared = this.declare(prepare, {}, { dependsOn: [...args.dependsOn] });
         this.keys = encryptionStep(`${name}-keys`, "read", args, { parent: this, dependsOn: this.prepared });
-        this.sysctls = sysctlStep(`${name}-sysctls`, args.machine, args.context.sysctls, this.prepared, {
-            parent: this,
-        });
+        const following: pulumi.Resource[] = reversibleSteps(args, this.prepared, this);
+        for (const step of stepsOf("prepare", args).filter((each) => each !== prepare && each.isReversible !== true)) {
+            following.push(this.declare(step, { follows: this.prepared }, { dependsOn: [...following] }));
+        }
+        this.afterPrepare = following;
     }
 
     /**
@@ -122,61 +98,28 @@ export class Node extends pulumi.ComponentResource {
         // With stacked etcd, a control plane that has a bootstrap token blocks other joins until it has joined.
         // So prepare the machine before creating its token, in case the preparation fails.
         const preparation = hasEtcd(this.args) ? [this.prepared] : [];
-        // Creates the bootstrap token. Deleting this resource drains and removes the node.
-        const admitted = new RemoteScript(
-            `${this.name}-admit`,
-            {
-                ...this.onAdmin("run"),
-                onDelete: "run",
-                script: hasEtcd(this.args) ? admitMember : admit,
-                values: admitValues(this.args, token),
-                limitSeconds: 3000,
-            },
+        const admitted = this.declare(
+            admit,
+            { token, onDelete: "run" },
             // The sysctls must be set before the first pod starts, and reverted only after the drain.
-            { parent: this, dependsOn: [...dependsOn, ...preparation, ...this.sysctls], deletedWith: removalMarker },
+            { dependsOn: [...dependsOn, ...preparation, ...this.afterPrepare], deletedWith: removalMarker },
         );
-        const joined = new RemoteScript(
-            `${this.name}-join`,
-            {
-                ...this.onMachine("nothing"),
-                script: hasEtcd(this.args) ? joinMember : joinControlPlane,
-                values: joinValues(this.args, token),
-                limitSeconds: 1500,
-            },
-            { parent: this, dependsOn: [this.prepared, ...this.keys, admitted] },
+        const joined = this.declare(
+            join,
+            { token, onUpdate: "nothing" },
+            { dependsOn: [this.prepared, ...this.keys, admitted] },
         );
-        const drained = new RemoteScript(
-            `${this.name}-drain`,
-            {
-                ...this.onAdmin("run"),
-                script: drain,
-                values: drainValues(this.args),
-                limitSeconds: 3000,
-            },
-            { parent: this, dependsOn: [joined, ...settlesAfter] },
-        );
-        this.settled = new RemoteScript(
-            `${this.name}-settle`,
-            {
-                ...this.onMachine("run"),
-                script: settleScript(this.args),
-                values: settleValues(this.args),
-                httpProxy: this.args.context.httpProxy,
-                limitSeconds: 3000,
-            },
-            { parent: this, dependsOn: drained },
-        );
-        this.member = new RemoteScript(
-            `${this.name}-membership`,
-            {
-                ...this.onAdmin("run"),
-                follows: this.settled,
-                script: membership,
-                values: membershipValues(this.args, token),
-                limitSeconds: 900,
-            },
-            { parent: this, dependsOn: this.settled },
-        );
+        let last = joined;
+        for (const step of stepsOf("reconfigure", this.args)) {
+            last = this.declare(step, {}, { dependsOn: last === joined ? [joined, ...settlesAfter] : last });
+            if (step === settle) {
+                this.settled = last;
+            }
+        }
+        for (const step of stepsOf("finish", this.args)) {
+            last = this.declare(step, { token, follows: last }, { dependsOn: last });
+        }
+        this.member = last;
         this.registerOutputs();
         return joined;
     }
@@ -207,13 +150,12 @@ export class Node extends pulumi.ComponentResource {
         return issue(`${this.name}-kubelet`, pki.ca("kubernetes"), certificate, this, machine.address);
     }
 
-    private onMachine(onUpdate: "run" | "nothing") {
-        const { connection, identity, surges = false } = this.args.machine;
-        return { connection, identity, surges, onUpdate };
-    }
-
-    private onAdmin(onUpdate: "run" | "nothing") {
+    private declare(step: NodeStep, { token, ...more }: StepOptions, opts: pulumi.CustomResourceOptions): RemoteScript {
         const { identity, surges = false } = this.args.machine;
-        return { connection: this.args.context.admin.connection, identity, surges, onUpdate };
+        return new RemoteScript(
+            `${this.name}-${step.name}`,
+            { ...runOf(step, this.args, token), identity, surges, onUpdate: "run", ...more },
+            { ...opts, parent: this },
+        );
     }
 }

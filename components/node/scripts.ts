@@ -34,8 +34,8 @@ export const init = new Script(
     "restore.sh",
     "own-node.sh",
 );
-// Each script lists only the bash helper files that it needs, because Pulumi reruns a script when its text changes.
-// For example, workers get no etcd helpers, so editing those reruns nothing on workers.
+export const setSysctls = new Script("components/node/set-sysctls.sh");
+export const setSysctlGlobs = new Script("components/node/set-sysctl-globs.sh");
 // The scripts named `...Member` are for control planes that run an etcd member.
 export const admit = new Script(
     "components/node/admit.sh",
@@ -92,7 +92,10 @@ export function prepareScript({ role, context }: NodeArgs): Script {
     return isDualStack(context.clusterConfiguration) ? script.with("ipv6.sh") : script;
 }
 
-/** Builds settle.sh, the script that applies configuration changes and upgrades to a running node. */
+/**
+ * Builds settle.sh, the script that applies configuration changes and upgrades to a running node. Each optional part
+ * declares a value of its own, because only a changed value reruns the step.
+ */
 export function settleScript({ role, context }: NodeArgs): Script {
     const script = role === "worker" ? settleWorker : settleControlPlane;
     const parts = [

@@ -209,6 +209,7 @@ export function settleValues(args: NodeArgs): Values {
             kubeletArgList(node).map(({ name, value }) => `--${name}=${value}`),
         ),
         ...downloadValues(context),
+        ...(context.isAdopted === true ? { IS_ADOPTED: true } : {}),
         ...(context.pki.rotation && {
             CA_BUNDLE: context.pki.ca("kubernetes").bundlePem.apply((pem) => pem.trimEnd()),
         }),

@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { Machine } from "../machine/machine";
+import type { Embedded } from "../machine/script";
 
 /** The addresses of the API server, as `host:port`. */
 export interface Endpoint {
@@ -79,6 +80,8 @@ export interface MachineRecords {
     readonly isRestored?: boolean;
     /** The names of the resources in the Pulumi state. @default none */
     readonly existingResources?: ReadonlySet<string>;
+    /** A platform that has RemoteScripts must give them this transformation; see `keepUnchangedSteps`. */
+    readonly keepSteps?: pulumi.ResourceTransformation;
 }
 
 /** The machines, endpoint and settings that a platform provides to the cluster. */
@@ -130,7 +133,7 @@ export interface Platform {
     /** Creates the autoscaling pools, whose instances join the cluster by themselves. */
     readonly makeSelfJoining?: (
         /** Renders the boot script that joins an instance to the cluster. */
-        userData: (pool: SelfJoiningPool) => pulumi.Output<string>,
+        userData: (pool: SelfJoiningPool) => pulumi.Output<Embedded>,
         /** The autoscaling pools depend on these resources, so that the fixed nodes join first. */
         members: readonly pulumi.Resource[],
     ) => void;

@@ -1,7 +1,7 @@
-import type { Revision } from "./revisions";
+import type { WorkerChecksums } from "./checksums";
 
 /** A worker's entry in the ConfigMap that records the progress of rollouts. */
-export interface WorkerRecord extends Revision {
+export interface WorkerRecord extends WorkerChecksums {
     /** Identifies the worker's `kubeadm join`, to tell the worker apart from an earlier node of the same name. */
     readonly join: string;
 }

@@ -10,11 +10,12 @@ import type { StepServer } from "../machine/stepServer";
 import { warningsIn } from "../machine/stepWarnings";
 import type { NodeArgs } from "../node/context";
 import type { JoinArgs } from "../node/node";
+import { reversibleSteps } from "../node/runStep";
 import { needsServingCertificate } from "../node/serving";
-import { sysctlStep } from "../node/sysctls";
+import * as steps from "../node/stepList";
 import { bootstrapToken, issueKubeletCertificate, type WorkerIdentity } from "../pki/workerCredentials";
 import { admitCall, joinCall, storeJoin } from "./storedScripts";
-import { membershipRun, prepareRun, reconfigureRuns, sysctlRuns } from "./workerScripts";
+import { runsOf } from "./workerScripts";
 
 /** What all workers of a cluster share during one `pulumi up`. */
 export interface WorkerRuntime {
@@ -48,7 +49,7 @@ export class Worker {
         this.identity = pulumi.output({ seed, node: nodeNameOf(machine), machine: machine.identity });
         this.token = this.identity.apply(bootstrapToken);
         this.prepared = new ProgramStep(
-            `${resourceNameOf(machine)}-prepare`,
+            `${resourceNameOf(machine)}-${steps.prepare.name}`,
             {
                 server: runtime.server,
                 triggers: [machine.identity],
@@ -70,17 +71,24 @@ export class Worker {
         const { args, parent, token, prepared } = this;
         const { identity, surges = false } = args.machine;
         const name = resourceNameOf(args.machine);
-        const sysctls = sysctlStep(`${name}-sysctls`, args.machine, args.context.sysctls, prepared, { parent });
+        const reversible = reversibleSteps(args, prepared, parent);
         // Never change this resource's URN. If the URN changed, Pulumi would run the delete command, which drains the
         // node and removes it from the cluster.
         const admitted = new RemoteScript(
-            `${name}-admit`,
-            { ...admitCall(args, token), identity, surges, onUpdate: "run", onDelete: "run", limitSeconds: 3000 },
-            { parent, dependsOn: [...dependsOn, ...sysctls], deletedWith: removalMarker },
+            `${name}-${steps.admit.name}`,
+            {
+                ...admitCall(args, token),
+                identity,
+                surges,
+                onUpdate: "run",
+                onDelete: "run",
+                limitSeconds: steps.admit.limitSeconds,
+            },
+            { parent, dependsOn: [...dependsOn, ...reversible], deletedWith: removalMarker },
         );
         return new RemoteScript(
-            `${name}-join`,
-            { ...joinCall(args, token), identity, surges, onUpdate: "nothing", limitSeconds: 1500 },
+            `${name}-${steps.join.name}`,
+            { ...joinCall(args, token), identity, surges, onUpdate: "nothing", limitSeconds: steps.join.limitSeconds },
             { parent, dependsOn: [prepared, admitted] },
         );
     }
@@ -99,18 +107,17 @@ export class Worker {
 
     async prepare(signal: AbortSignal): Promise<void> {
         if (!this.isPrepared) {
-            const { args } = this;
-            await this.run([prepareRun(args), ...sysctlRuns(args), storeJoin(await this.withCertificate())], signal);
+            await this.run([...runsOf("prepare", this.args), storeJoin(await this.withCertificate())], signal);
             this.isPrepared = true;
         }
     }
 
     async reconfigure(signal: AbortSignal): Promise<void> {
-        await this.run(reconfigureRuns(await this.withCertificate()), signal);
+        await this.run(runsOf("reconfigure", await this.withCertificate()), signal);
     }
 
     finish(signal: AbortSignal): Promise<void> {
-        return this.run([membershipRun(this.args, this.token)], signal);
+        return this.run(runsOf("finish", this.args, this.token), signal);
     }
 
     private async run(runs: readonly RemoteRun[], signal: AbortSignal): Promise<void> {

@@ -9,11 +9,12 @@ import { type RemoteScript, succeeds } from "../machine/remoteScript";
 import type { NodeArgs, NodeContext } from "../node/context";
 import { describePool } from "../node/description";
 import type { JoinArgs } from "../node/node";
+import * as steps from "../node/stepList";
 import { withProgress } from "./progress";
-import { formatRevisions, type Revision } from "./revisions";
+import { formatChecksums, type WorkerChecksums } from "./checksums";
 import { Rollout, type RolloutWorker } from "./rollout";
 import { logProgress, Worker, type WorkerRuntime } from "./worker";
-import { revisionOf } from "./workerScripts";
+import { checksumsOf } from "./workerScripts";
 
 export interface WorkerPoolArgs extends WorkerRuntime {
     readonly config: ClusterConfig;
@@ -60,18 +61,18 @@ export class WorkerPool extends pulumi.ComponentResource {
                 return idsAfterJoin(worker, step);
             }),
         );
-        const revisions = withoutDependencies(revisionsOf(this.args.nodes));
+        const checksums = withoutDependencies(checksumsByName(this.args.nodes));
         const rollout = new ProgramStep(
-            `${this.name}-rollout`,
+            `${this.name}-${steps.rollout.name}`,
             {
                 server: this.args.server,
-                stdin: revisions.apply((all) => formatRevisions(new Map(Object.entries(all)))),
+                stdin: checksums.apply((all) => formatChecksums(new Map(Object.entries(all)))),
                 // Wait for the joins through `ids`. With `dependsOn`, one failed join would skip the whole rollout.
                 // Keep the trigger's format, NAME + 8 hex digits: `npm run review` ignores such suffixes, which can
                 // differ between previews.
                 triggers: [pulumi.output(ids).apply((all) => `${this.name}-rollout${checksum(all).slice(0, 8)}`)],
                 run: async (signal) => {
-                    await this.rollOut(await ids, await resolveKnown(revisions), signal);
+                    await this.rollOut(await ids, await resolveKnown(checksums), signal);
                     return "";
                 },
             },
@@ -83,18 +84,18 @@ export class WorkerPool extends pulumi.ComponentResource {
 
     private rollOut(
         allIds: readonly (CommandIds | undefined)[],
-        revisions: Readonly<Record<string, Revision>>,
+        checksums: Readonly<Record<string, WorkerChecksums>>,
         signal: AbortSignal,
     ): Promise<void> {
         const { pool, context, knownNodes, slots } = this.args;
         const workers = this.workers.map((scripts, index): RolloutWorker => {
             const { name } = scripts.args.machine;
-            const [ids, revision] = [allIds[index], revisions[name]];
+            const [ids, own] = [allIds[index], checksums[name]];
             const desired = ids &&
-                revision && {
+                own && {
                     join: checksum(ids.join),
-                    machine: checksum([ids.prepare, revision.machine]),
-                    node: revision.node,
+                    machine: checksum([ids.prepare, own.machine]),
+                    node: own.node,
                 };
             return { name, desired, isKnown: knownNodes.includes(name), scripts };
         });
@@ -121,15 +122,15 @@ async function idsAfterJoin(worker: Worker, join: RemoteScript): Promise<Command
     return (await resolveOutputs({ prepare: worker.prepared.id, join: join.id })) as CommandIds;
 }
 
-/** The checksums of each worker's scripts and settings, by worker name. */
-function revisionsOf(nodes: readonly NodeArgs[]): Record<string, pulumi.Output<Revision>> {
-    const bySettings = new Map<string, pulumi.Output<Revision>>();
+/** The checksums of each worker's steps, by worker name. */
+function checksumsByName(nodes: readonly NodeArgs[]): Record<string, pulumi.Output<WorkerChecksums>> {
+    const bySettings = new Map<string, pulumi.Output<WorkerChecksums>>();
     return Object.fromEntries(
         nodes.map((node) => {
             const settings = JSON.stringify([node.labels, node.taints, node.kubeletExtraArgs]);
-            const revision = bySettings.get(settings) ?? revisionOf(node);
-            bySettings.set(settings, revision);
-            return [node.machine.name, revision];
+            const checksums = bySettings.get(settings) ?? checksumsOf(node);
+            bySettings.set(settings, checksums);
+            return [node.machine.name, checksums];
         }),
     );
 }

@@ -5,10 +5,12 @@ import { resolveKnown } from "../../base/resolveOutputs";
 import { throughProxy } from "../../components/machine/httpProxy";
 import { resourceNameOf } from "../../components/machine/machine";
 import type { NodeArgs } from "../../components/node/context";
+import { runOf } from "../../components/node/runStep";
 import { needsServingCertificate } from "../../components/node/serving";
+import { prepare } from "../../components/node/stepList";
 import { storeJoin } from "../../components/workers/storedScripts";
 import { WorkerPool } from "../../components/workers/workerPool";
-import { membershipRun, prepareRun, reconfigureRuns } from "../../components/workers/workerScripts";
+import { runsOf } from "../../components/workers/workerScripts";
 import { tokenText } from "./clusterOutputs";
 import type { MockPulumi } from "./mockPulumi";
 
@@ -45,7 +47,11 @@ export async function allSteps(engine: MockPulumi): Promise<Step[]> {
     const steps = new Map(commands.map((step) => [step.name, step]));
     for (const worker of await workersOf(engine)) {
         const prefix = resourceNameOf(worker.machine);
-        const runs = [prepareRun(worker), ...reconfigureRuns(worker), membershipRun(worker, pulumi.output(tokenText))];
+        const runs = [
+            runOf(prepare, worker),
+            ...runsOf("reconfigure", worker),
+            ...runsOf("finish", worker, pulumi.output(tokenText)),
+        ];
         for (const run of runs) {
             const { script, values } = throughProxy(run.httpProxy, run);
             const name = `${prefix}-${script.name}`;
@@ -54,7 +60,7 @@ export async function allSteps(engine: MockPulumi): Promise<Step[]> {
         }
         const call = steps.get(`${prefix}-join`) ?? assert.fail(`${prefix} does not join`);
         const { STORED_TEXT } = await resolveKnown(storeJoin(worker).values);
-        steps.set(call.name, { ...call, script: `${call.script}${String(STORED_TEXT)}` });
+        steps.set(call.name, { ...call, script: `${call.script}${STORED_TEXT as string}` });
     }
     return [...steps.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
 }

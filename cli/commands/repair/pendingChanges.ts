@@ -1,30 +1,29 @@
-import { nameOf, type Preview, typeOf } from "../../review/preview";
+import { stepOfResource } from "../../../components/node/stepList";
+import { nameOf, type Plan, type Preview, type Step, typeOf } from "../../review/preview";
 
-/** Lists the resources with unapplied changes. `npm run repair` must not apply such changes as a side effect. */
+/**
+ * Lists the resources with unapplied changes. `npm run repair` must not apply such changes as a side effect. The
+ * preview must have run with `intentOnlyEnvironment`.
+ */
 export function pendingChanges({ steps, plan }: Preview): string[] {
-    const changes = steps.filter(({ op, urn }) => {
-        const {
-            adds = {},
-            updates = {},
-            deletes = [],
-        } = (plan?.resourcePlans?.[urn]?.goal?.inputDiff ?? {}) as {
-            adds?: object;
-            updates?: object;
-            deletes?: string[];
-        };
-        const inputs = [...Object.keys({ ...adds, ...updates }), ...deletes];
-        // A sysctl update is not a change by the user: it follows every rerun of a node's setup script.
-        const isFollower = /-sysctls(-globs)?$/.test(urn) && op === "update";
-        // If only `triggers` differs, the script is unchanged. An interrupted repair can cause such a difference.
-        const isRerun = op.includes("replace") && rerunnable.test(urn) && inputs.every((name) => name === "triggers");
-        const isStep = typeOf(urn).startsWith("command:") && /kubeadm:(index|platforms):/.test(urn);
-        return !["same", "read", "refresh"].includes(op) && !(isStep && (isRerun || isFollower));
-    });
+    const changes = steps.filter((step) => !["same", "read", "refresh"].includes(step.op) && !isMereRerun(step, plan));
     return [...new Set(changes.map(({ urn }) => nameOf(urn)))];
 }
 
-/**
- * Matches the URNs of the Command resources that a repair may rerun. A rerun replaces the Command, which runs its
- * delete script. So this pattern must never match `worker-1-admit`, for example, whose delete script removes the node.
- */
-const rerunnable = /-(prepare|settle|membership|rollout|haproxy|address|declare|dns|apply|start|serve|install)$/;
+/** Whether an operation only reruns one of the cluster's steps with its deployed values, as after an interrupted repair. */
+function isMereRerun({ op, urn }: Step, plan: Plan | undefined): boolean {
+    const isCommandOfCluster = typeOf(urn).startsWith("command:") && /kubeadm:(index|platforms):/.test(urn);
+    const step = isCommandOfCluster ? stepOfResource(urn) : undefined;
+    if (op === "update") {
+        // A reversible step follows every rerun of prepare.sh.
+        return step !== undefined && "isReversible" in step;
+    }
+    const hasSameIntent = changedInputs(urn, plan).every((input) => input === "triggers");
+    return op.includes("replace") && step?.isRepairable === true && hasSameIntent;
+}
+
+function changedInputs(urn: string, plan: Plan | undefined): string[] {
+    const diff = plan?.resourcePlans?.[urn]?.goal?.inputDiff ?? {};
+    const { adds, updates, deletes = [] } = diff as { adds?: object; updates?: object; deletes?: string[] };
+    return [...Object.keys({ ...adds, ...updates }), ...deletes];
+}

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { intentOnlyEnvironment } from "../../../components/machine/intent";
 import { quote } from "../../../components/machine/script";
 import { patchObject } from "../../health/askApi";
 import { type LiveObject, repairingAnnotation } from "../../health/objectEdits";
@@ -47,7 +48,7 @@ export async function rerunSteps(steps: readonly string[], paths: readonly strin
 async function refuseOtherChanges({ stack }: Target, urns: readonly string[]): Promise<void> {
     // The repair runs `pulumi up --replace`, but this preview omits that flag. With the flag, every input of a replaced
     // resource would look new, even if the user changed nothing.
-    const preview = await previewStack(stack);
+    const preview = await previewStack(stack, [], intentOnlyEnvironment);
     const { refused } = reviewOf(stack.name, preview);
     if (refused.length > 0 || preview.plan === undefined) {
         throw new Error(["the repair did not run pulumi up, because the preview failed:", ...refused].join("\n  "));

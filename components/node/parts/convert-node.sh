@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Switches a node from the deb or rpm kubelet to the kubelet binary and systemd unit that pulumi-kubeadm installs.
 # Used when pulumi-kubeadm takes over an existing kubeadm cluster.
-: "${state_folder:?}"
+: "${state_folder:?}" "${IS_ADOPTED:?}"
 
 convert_node() {
   [[ -e $state_folder/unconverted ]] || return 0

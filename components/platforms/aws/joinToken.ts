@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { RemoteScript } from "../../machine/remoteScript";
-import { Script } from "../../machine/script";
+import { type Embedded, Script } from "../../machine/script";
 import type { Machine } from "../../machine/machine";
 
 const joinToken = new Script("components/platforms/aws/join-token.sh", "aws-api.sh", "bootstrap-token.sh");
@@ -16,9 +16,9 @@ const tokenMinutes = 60;
 export type TokenPublisher = Pick<Machine, "name" | "connection" | "identity" | "surges">;
 
 /** Renders the script that creates a join token on a control plane and writes it to an SSM parameter. */
-export function joinTokenProgram(node: string, parameter: string): string {
-    const script = joinToken.render({ NODE: node, PARAMETER: parameter, TOKEN_MINUTES: tokenMinutes });
-    return `#!/usr/bin/env bash\n${script}`.trimEnd();
+export function joinTokenProgram(node: string, parameter: string): Embedded {
+    const values = { NODE: node, PARAMETER: parameter, TOKEN_MINUTES: tokenMinutes };
+    return { text: `#!/usr/bin/env bash\n${joinToken.render(values)}`.trimEnd(), intent: joinToken.intent(values) };
 }
 
 /**

@@ -252,7 +252,7 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
 export async function createAwsPlatform(
     config: ClusterConfig,
     controlPlaneEndpoint: string,
-    { generations, restore, exists = false, isRestored = false }: Omit<MachineRecords, "hosts">,
+    { generations, restore, exists = false, isRestored = false, keepSteps }: Omit<MachineRecords, "hosts">,
     data: pulumi.Resource,
 ): Promise<AwsPlatform> {
     const nodes = nodeSpecs(config, generations);
@@ -281,17 +281,21 @@ export async function createAwsPlatform(
         ...diskProblems(config.clusterName, asked.machines, disks),
         ...(exists ? [] : missing),
     ]);
-    return new AwsPlatform("machines", {
-        config,
-        nodes,
-        bastion,
-        controlPlaneEndpoint,
-        region: seen.region,
-        image: seen.image,
-        origin: restore.origin,
-        // During an etcd restore, delete each old instance before creating the new one. Otherwise the old and the
-        // restored cluster would both answer at the same endpoint.
-        surges: !isRestored,
-        data,
-    });
+    return new AwsPlatform(
+        "machines",
+        {
+            config,
+            nodes,
+            bastion,
+            controlPlaneEndpoint,
+            region: seen.region,
+            image: seen.image,
+            origin: restore.origin,
+            // During an etcd restore, delete each old instance before creating the new one. Otherwise the old and the
+            // restored cluster would both answer at the same endpoint.
+            surges: !isRestored,
+            data,
+        },
+        { transformations: keepSteps === undefined ? [] : [keepSteps] },
+    );
 }

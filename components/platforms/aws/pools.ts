@@ -4,6 +4,7 @@ import * as iam from "@pulumi/aws/iam";
 import * as ssm from "@pulumi/aws/ssm";
 import * as pulumi from "@pulumi/pulumi";
 import { parseTaint } from "../../../base/taint";
+import type { Embedded } from "../../machine/script";
 import type { AwsIngress } from "./ingress";
 import { publishJoinTokens, type TokenPublisher } from "./joinToken";
 import { metadataOptions } from "./machines";
@@ -74,7 +75,7 @@ export class AwsPools extends pulumi.ComponentResource {
             for (const pool of pools) {
                 const group = `${tags.clusterName}-${pool.name}`;
                 const userData = userDataOf({ ...pool, parameter: this.parameter, group, hook: hook.name });
-                const template = this.makeTemplate(pool, userData, identity);
+                const template = this.makeTemplate(pool, this.keptUserData(pool, userData), identity);
                 const scalingGroup = this.makeGroup(pool, group, template, [...members]);
                 this.makeHook(pool, scalingGroup, identity);
                 ingress?.attach(pool.name, scalingGroup);
@@ -175,6 +176,27 @@ export class AwsPools extends pulumi.ComponentResource {
             { role: role.name, policy: allow("autoscaling:CompleteLifecycleAction", group.arn) },
             { parent: this },
         );
+    }
+
+    /**
+     * Returns the pool's earlier user data for as long as its intent is the same, because any change to the user data
+     * replaces the instances (ADR 38). A new image or instance type replaces them anyway, so they get the current text.
+     */
+    private keptUserData(pool: AwsPoolSpec, desired: pulumi.Output<Embedded>): pulumi.Output<string> {
+        const stash = new pulumi.Stash(
+            `${pool.name}-user-data`,
+            // Marked secret only to shorten previews.
+            { input: pulumi.secret(desired) },
+            {
+                parent: this,
+                replacementTrigger: pulumi.all([this.args.image.name, pool.instanceType, desired.intent]),
+                ignoreChanges: ["input"],
+            },
+        );
+        // Compare the intents, because Pulumi does not promise that a replacement uses the new value of an ignored input.
+        return pulumi
+            .all([desired, pulumi.unsecret(stash.output) as pulumi.Output<Embedded | undefined>])
+            .apply(([current, kept]) => (kept?.intent === current.intent ? kept.text : current.text));
     }
 
     private makeTemplate(

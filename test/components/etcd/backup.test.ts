@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { backupValues, calendar } from "../../../components/etcd/backup";
+import type { Embedded } from "../../../components/machine/script";
 
 describe("calendar", () => {
     const cases: { minutes: number; expected: string }[] = [
@@ -21,7 +22,7 @@ describe("backupValues", () => {
     it("spread the members over a tenth of the interval", () => {
         const { SNAPSHOT_SCRIPT: script, ...values } = backupValues({ every: "6h", keep: 28 });
 
-        assert.match(String(script), /^#!\/usr\/bin\/env bash\n# Takes and verifies a snapshot/);
+        assert.match((script as Embedded).text, /^#!\/usr\/bin\/env bash\n# Takes and verifies a snapshot/);
         assert.deepEqual(values, {
             SNAPSHOT_CALENDAR: "*-*-* 00/6:00:00 UTC",
             SNAPSHOT_DELAY_SECONDS: "2160",

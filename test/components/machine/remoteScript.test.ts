@@ -1,10 +1,25 @@
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
-import { RemoteScript, type RemoteScriptArgs } from "../../../components/machine/remoteScript";
+import { packWithIntent } from "../../../components/machine/intent";
+import {
+    keepUnchangedSteps,
+    RemoteScript,
+    type RemoteScriptArgs,
+    trackSteps,
+} from "../../../components/machine/remoteScript";
 import { Script } from "../../../components/machine/script";
 import { type MockPulumi, mockPulumi } from "../../support/mockPulumi";
 
 const script = new Script("components/cluster/declare.sh", "kubectl.sh");
+const connection = { host: "10.0.0.5", user: "admin", privateKey: "key", hostKey: "ssh-ed25519 AAAA" };
+const values = {
+    NODE: "the cluster",
+    POOLS: ["control-plane 3 1"],
+    NAMES: [],
+    PLACES: ["control-plane-1"],
+    NETWORKING: [],
+    KUBECONFIG_TEXT: "kind: Config",
+};
 
 describe("RemoteScript", () => {
     let engine: MockPulumi;
@@ -47,7 +62,7 @@ describe("RemoteScript", () => {
         new RemoteScript("step", args(), {});
 
         const step = await engine.resource("step");
-        assert.equal(step.inputs.stdin, script.render(values));
+        assert.equal(step.inputs.stdin, `# intent ${script.intent(values)}\n${script.render(values)}`);
         assert.equal(step.isSecret("stdin"), true);
     });
 
@@ -57,7 +72,7 @@ describe("RemoteScript", () => {
         new RemoteScript("step", args({ values: { ...values, KUBECONFIG_TEXT: kubeconfig } }), {});
 
         const { stdin } = (await engine.resource("step")).inputs;
-        assert.equal(stdin, script.render({ ...values, KUBECONFIG_TEXT: "a secret" }));
+        assert.ok(String(stdin).endsWith(script.render({ ...values, KUBECONFIG_TEXT: "a secret" })));
     });
 
     it("passes the pinned host key on", async () => {
@@ -139,15 +154,44 @@ describe("RemoteScript", () => {
     });
 });
 
-const connection = { host: "10.0.0.5", user: "admin", privateKey: "key", hostKey: "ssh-ed25519 AAAA" };
-const values = {
-    NODE: "the cluster",
-    POOLS: ["control-plane 3 1"],
-    NAMES: [],
-    PLACES: ["control-plane-1"],
-    NETWORKING: [],
-    KUBECONFIG_TEXT: "kind: Config",
-};
+describe("a RemoteScript whose text has changed since its last run", () => {
+    const older = Object.assign(script.with(), { text: ": older text\n" });
+    const olderRun = () => packWithIntent(older, values);
+
+    /** Declares the step. If `isSkipped`, Pulumi returns the outputs of the last run, as it does with `--target`. */
+    async function declare(given: Partial<RemoteScriptArgs>, isSkipped = false) {
+        const last = { stdin: olderRun(), triggers: ["machine 1"] };
+        const engine = await mockPulumi({ outputs: () => (isSkipped ? last : {}) });
+        const keep = keepUnchangedSteps({
+            "urn:pulumi:stack::project::command:remote:Command::step": { outputs: last },
+        });
+        const steps = trackSteps();
+        new RemoteScript("step", args({ identity: "machine 1", ...given }), {
+            transformations: [keep, steps.transformation],
+        });
+        const step = await engine.resource("step");
+        const isKept = String(step.inputs.stdin).includes("older text");
+        return { isKept, isSecret: step.isSecret("stdin"), allRan: await steps.allRan() };
+    }
+
+    it("keeps its stored stdin, as a secret, and counts as having run", async () => {
+        assert.deepEqual(await declare({}), { isKept: true, isSecret: true, allRan: true });
+    });
+
+    for (const [title, given] of [
+        ["a changed value", { values: { ...values, POOLS: [] } }],
+        ["another machine", { identity: pulumi.output("machine 2") }],
+        ["a delete script, which Pulumi runs from the state", { onDelete: "run" }],
+    ] as const) {
+        it(`gets the current text with ${title}`, async () => {
+            assert.deepEqual(await declare(given), { isKept: false, isSecret: true, allRan: true });
+        });
+    }
+
+    it("does not count as having run if Pulumi skipped a changed value", async () => {
+        assert.equal((await declare({ values: { ...values, POOLS: [] } }, true)).allRan, false);
+    });
+});
 
 function args(given: Partial<RemoteScriptArgs> = {}): RemoteScriptArgs {
     return { connection, script, values, limitSeconds: 300, onUpdate: "run", ...given };

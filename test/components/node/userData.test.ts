@@ -110,15 +110,18 @@ describe("userDataOf", () => {
     ];
 
     for (const { title, settings, isOther } of changes) {
-        it(`is ${isOther ? "different" : "the same"} with ${title}`, async () => {
-            assert.equal((await userData()).equals(await userData({ ...cluster, settings })), !isOther);
+        it(`has ${isOther ? "a different" : "the same"} text and intent with ${title}`, async () => {
+            const before = await valueOf(userDataOf(gpu, contextOf(cluster)));
+            const after = await valueOf(userDataOf(gpu, contextOf({ ...cluster, settings })));
+
+            assert.deepEqual([before.text !== after.text, before.intent !== after.intent], [isOther, isOther]);
         });
     }
 
     it("has the pool's kubelet flags, and adds their labels to those of the platform", async () => {
         const context = { ...contextOf(cluster), kubeletFlags: { gpu: { "node-labels": "a=b" } } };
 
-        const text = gunzipSync(Buffer.from(await valueOf(userDataOf(gpu, context)), "base64")).toString();
+        const text = gunzipSync(Buffer.from(await valueOf(userDataOf(gpu, context).text), "base64")).toString();
 
         assert.match(text, /a=b,node\.kubernetes\.io\/instance-type=/);
     });
@@ -206,5 +209,5 @@ const labels = [
 ];
 
 async function userData(known = cluster): Promise<Buffer> {
-    return Buffer.from(await valueOf(userDataOf(gpu, contextOf(known))), "base64");
+    return Buffer.from(await valueOf(userDataOf(gpu, contextOf(known)).text), "base64");
 }

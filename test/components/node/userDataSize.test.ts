@@ -65,5 +65,5 @@ async function realSize(settings: Record<string, unknown>): Promise<number> {
     const [pool = assert.fail("no pool")] = autoscalingPools(configOf(settings));
     const names = { parameter: "/pulumi-kubeadm/a/join-token", group: "a-batch", hook: "joined" };
     const context = contextOf({ settings, endpoint: "api.a.internal:6443", caCertificate, mirror });
-    return Buffer.byteLength(await valueOf(userDataOf({ ...pool, ...names }, context)), "base64");
+    return Buffer.byteLength(await valueOf(userDataOf({ ...pool, ...names }, context).text), "base64");
 }

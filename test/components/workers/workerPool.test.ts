@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { ClusterArgs } from "../../../components/cluster/clusterArgs";
-import { parseRevisions } from "../../../components/workers/revisions";
+import { parseChecksums } from "../../../components/workers/checksums";
 import { mockCluster } from "../../support/mockCluster";
 
 const workers = ["worker-1", "worker-2", "gpu-1"];
@@ -57,12 +57,12 @@ describe("WorkerPool", () => {
         [{ controlPlaneNodes: 3, workerNodes: 3, ...gpuWith({ count: 2, maxUnavailable: "2" }) }, []],
     ];
     for (const [config, expected, args] of cases) {
-        it(`with ${JSON.stringify(args ?? config)} changes ${expected.length} revisions and no worker's Command`, async () => {
-            const { revisions, inputs } = await declared(config, args);
+        it(`with ${JSON.stringify(args ?? config)} changes ${expected.length} checksums and no worker's Command`, async () => {
+            const { checksums, inputs } = await declared(config, args);
 
             const changed = workers.flatMap((name) =>
                 (["machine", "node"] as const)
-                    .filter((part) => revisions.get(name)?.[part] !== base.revisions.get(name)?.[part])
+                    .filter((part) => checksums.get(name)?.[part] !== base.checksums.get(name)?.[part])
                     .map((part) => `${name} ${part}`),
             );
             assert.deepEqual(changed, expected);
@@ -77,7 +77,7 @@ async function declared(config: Record<string, unknown>, args: Partial<ClusterAr
     const rollouts = await inputsOf(["worker-rollout", "gpu-rollout"]);
     return {
         engine,
-        revisions: parseRevisions(rollouts.map(({ stdin }) => String(stdin)).join("")),
+        checksums: parseChecksums(rollouts.map(({ stdin }) => String(stdin)).join("")),
         inputs: await inputsOf(workers.flatMap((name) => [`${name}-prepare`, `${name}-admit`, `${name}-join`])),
     };
 }

@@ -56,7 +56,7 @@ class StandIn implements pulumi.provider.Provider {
         const name = note("make", urn);
         const number = String(this.made);
         const outs = { arn: `arn:${name}`, dnsName: `${name}.elb`, zoneId: "Z1", name, publicIp: "198.51.100.7" };
-        const said = { stdout: "", stderr: "" };
+        const said = kindOf(urn) === "LaunchTemplate" ? { latestVersion: 1 } : { stdout: "", stderr: "" };
         const id = `${name}-${process.pid}-${number}`;
         await keepAccount(urn, id, inputs);
         return {

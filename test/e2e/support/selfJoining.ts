@@ -27,7 +27,7 @@ export async function userDataFor(cluster: LocalCluster): Promise<string> {
         caCertificate,
         mirror: "file:///opt/mirror",
     });
-    return valueOf(userDataOf(pool, context));
+    return valueOf(userDataOf(pool, context).text);
 }
 
 /** A script that writes `environment` to /etc/environment and makes control-plane-1 publish join tokens. */

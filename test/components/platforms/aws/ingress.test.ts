@@ -186,7 +186,7 @@ async function make(given: Settings): Promise<Stack> {
     const engine = await mockPulumi({ outputs: awsOutputs, results: awsResults(anyVpc) });
     const records = { hosts: {}, generations: {}, restore: neverRestored };
     const { ingress, makeSelfJoining } = await createPlatform(configOf({ ...base, ...given }), records, newData());
-    makeSelfJoining?.(() => pulumi.output("user data"), []);
+    makeSelfJoining?.(() => pulumi.output({ text: "user data", intent: "1" }), []);
     return {
         resources: await engine.resources(),
         endpoint: ingress === undefined ? undefined : await valueOf(ingress),

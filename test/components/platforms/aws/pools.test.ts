@@ -40,11 +40,13 @@ describe("AwsPools", () => {
             "control-plane-1-membership: Member",
             "general-birth: Stash",
             "general-complete-launch: RolePolicy",
+            "general-user-data: Stash",
             "general: Group",
             "general: LaunchTemplate",
             "general: LifecycleHook",
             "gpu-birth: Stash",
             "gpu-complete-launch: RolePolicy",
+            "gpu-user-data: Stash",
             "gpu: Group",
             "gpu: LaunchTemplate",
             "gpu: LifecycleHook",
@@ -57,6 +59,23 @@ describe("AwsPools", () => {
             "pools: Role",
         ]);
     });
+
+    for (const [title, intent, expected] of [
+        ["keep their stored user data while its intent is the same", "1", "stored"],
+        ["never use stored user data with another intent", "2", "current"],
+    ] as const) {
+        it(title, async () => {
+            const engine = await mockPulumi({
+                outputs: () => ({ output: { text: "stored", intent: "1", image: "ami-1", rootDevice: "/dev/xvda" } }),
+                results: () => ({ rootDeviceName: "/dev/xvda" }),
+            });
+
+            new AwsPools("pools", argsOf([gpu]), {}).join(() => pulumi.output({ text: "current", intent }), []);
+
+            const template = await find(engine, types.template, "gpu");
+            assert.deepEqual([template.inputs["userData"], template.isSecret("userData")], [expected, false]);
+        });
+    }
 
     it("let control planes only write the token, and instances only read it", async () => {
         const engine = await make([gpu]);
@@ -276,7 +295,10 @@ async function make(pools: readonly AwsPoolSpec[]): Promise<MockPulumi> {
         results: () => ({ rootDeviceName: "/dev/xvda" }),
     });
     const made = new AwsPools("pools", argsOf(pools), {});
-    made.join(({ name }) => pulumi.output(`user data of ${name}`), pools.length === 0 ? [] : [new Member()]);
+    made.join(
+        ({ name }) => pulumi.output({ text: `user data of ${name}`, intent: name }),
+        pools.length === 0 ? [] : [new Member()],
+    );
     return engine;
 }
 
@@ -288,7 +310,7 @@ async function warningsOfOlderImage(answer: () => Record<string, unknown>): Prom
             outputs: () => ({ output: { image: "ami-0", rootDevice: "/dev/xvda" } }),
             results: ({ inputs }) => (JSON.stringify(inputs).includes("ami-0") ? answer() : {}),
         });
-        new AwsPools("pools", argsOf([gpu]), {}).join(() => pulumi.output("user data"), []);
+        new AwsPools("pools", argsOf([gpu]), {}).join(() => pulumi.output({ text: "user data", intent: "1" }), []);
         assert.equal((await find(engine, types.template, "gpu")).inputs["imageId"], "ami-0");
         return warn.mock.calls.map((call) => String(call.arguments[0]).replace("warning: [runtime] ", ""));
     } finally {

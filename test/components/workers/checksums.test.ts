@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import { formatRevisions, parseRevisions, type Revision } from "../../../components/workers/revisions";
+import { formatChecksums, parseChecksums, type WorkerChecksums } from "../../../components/workers/checksums";
 
-describe("the text of revisions", () => {
+describe("the text of checksums", () => {
     const one = { machine: "a", node: "b" };
-    const cases: [string, Record<string, Revision>, string][] = [
+    const cases: [string, Record<string, WorkerChecksums>, string][] = [
         ["is empty without workers", {}, ""],
         ["has one line for equal workers", { "w-1": one, "w-2": one }, "machine=a node=b w-1 w-2\n"],
         [
@@ -12,14 +12,14 @@ describe("the text of revisions", () => {
             "machine=a node=b w-1 w-3\nmachine=a node=c w-2\nmachine=d node=b w-4\n",
         ],
     ];
-    for (const [title, revisions, text] of cases) {
+    for (const [title, checksums, text] of cases) {
         it(title, () => {
-            assert.equal(formatRevisions(new Map(Object.entries(revisions))), text);
-            assert.deepEqual(Object.fromEntries(parseRevisions(text)), revisions);
+            assert.equal(formatChecksums(new Map(Object.entries(checksums))), text);
+            assert.deepEqual(Object.fromEntries(parseChecksums(text)), checksums);
         });
     }
 
     it("has no workers if a preview hides it", () => {
-        assert.equal(parseRevisions("[secret]").size, 0);
+        assert.equal(parseChecksums("[secret]").size, 0);
     });
 });
