@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { RunError } from "@pulumi/pulumi";
 import { messageOf } from "../../config/values/readers";
-import { pendingScenarios, readResults } from "../scenarios/record";
+import { pendingGroups, readResults } from "../scenarios/record";
 import { readScenarios } from "../scenarios/scenarios";
 import { run } from "./run";
 
@@ -27,7 +27,7 @@ export interface Candidate {
     readonly tracked: readonly string[];
     /** The paths listed in the `main`, `types` and `files` fields of package.json. */
     readonly promised: readonly string[];
-    /** The e2e scenarios that have not passed with the current source files. */
+    /** The groups of e2e scenarios that have not passed with the current source files. */
     readonly untested: readonly string[];
 }
 
@@ -65,7 +65,7 @@ export function readCandidate(): Candidate {
         remote: remote(),
         tracked: git("ls-files"),
         promised: [main, types, ...files],
-        untested: pendingScenarios(readScenarios(), readResults()).map(({ name }) => name),
+        untested: pendingGroups(readScenarios(), readResults()),
     };
 }
 

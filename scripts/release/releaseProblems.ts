@@ -19,7 +19,7 @@ export function releaseProblems(candidate: Candidate, packed: readonly string[])
         ...problemFor(
             candidate.untested,
             (names) =>
-                `scenarios: these tests have not yet passed on the current code: ${names}; run npm run test:day2 -- --all`,
+                `scenarios: these groups have not yet passed on the current code: ${names}; run npm run test:day2 -- --all`,
         ),
     ];
 }

@@ -3,53 +3,81 @@ import { execa } from "execa";
 import { didYouMean } from "../../base/names";
 import { isOnPath } from "../../cli/stack/pulumiHome";
 import { reducedCoverage } from "./coverage";
+import { expand, groups, scenarioNames, type Sequence, sequencesOf } from "./groups";
 import { removeLeftovers } from "./leftovers";
-import { carryOver, pendingScenarios, readResults, recordFile, saveResults, stateOf } from "./record";
+import { pendingGroups, pendingScenarios, readResults, recordFile } from "./record";
+import { reportOf } from "./report";
 import { missingPrograms } from "./requirements";
 import { runPending } from "./runPending";
 import { readScenarios, type Scenario } from "./scenarios";
 
 interface Options {
+    readonly all?: true;
     readonly list?: true;
-    readonly unaffected?: string;
+    readonly unaffected?: string | true;
     readonly online?: true;
     readonly offline?: true;
 }
 
 const program: Command = new Command("npm run test:day2 --")
-    .description(`Runs the e2e scenarios that the current code has not passed yet. Saves results in ${recordFile}.`)
-    .argument("[names...]", "only these scenarios")
-    .requiredOption("--all", "run every e2e scenario, except those that the current code has already passed")
-    .option("--list", "print the last result of each scenario, and run nothing")
-    .addOption(
-        new Option(
-            "--unaffected <reason>",
-            "run nothing, and keep earlier passes valid; <reason> says why your change cannot affect them",
-        ).conflicts("list"),
-    )
+    .description("Runs e2e scenarios on real clusters.")
+    .argument("[names...]", "groups or scenarios; by default lifeCycle, or every group with --all and --list")
+    .option("--all", `skip the scenarios that have passed on this source, and save results in ${recordFile}`)
+    .option("--list", "print the groups and their last results, and run nothing")
+    .addOption(new Option("--unaffected [reason]").hideHelp())
     .option("--online", "download Pulumi and Kubernetes")
     .option("--offline", "build Pulumi and Kubernetes from source")
     .action(main);
 
 async function main(names: readonly string[], options: Options): Promise<void> {
     if (options.unaffected !== undefined) {
-        if (!options.unaffected.trim().includes(" ")) {
-            program.error(`--unaffected: "${options.unaffected}" is too short; say why no rerun is needed`);
-        }
-        saveResults(carryOver(select(names), readResults(), options.unaffected));
-    } else if (!options.list) {
-        requirePrograms(pendingScenarios(select(names), readResults()).map(({ name }) => name));
-        await runPending(select(names), { run: (group) => run(group, options), results: readResults });
+        refuse("--unaffected was removed: only a release needs a current record; before one, run --all");
     }
-    report(select(names));
+    requireKnown(names, scenarioNames());
+    if (options.all || options.list) {
+        await updateRecord(names, options);
+    } else {
+        await runOnce(expand(names.length === 0 ? ["lifeCycle"] : names), options);
+    }
+}
+
+/** Runs the scenarios whatever the record says, and leaves it unchanged. */
+async function runOnce(names: readonly string[], options: Options): Promise<void> {
+    requirePrograms(names);
+    for (const sequence of sequencesOf(names)) {
+        if (!(await passes(sequence, options))) {
+            process.exitCode = 1;
+        }
+    }
+}
+
+async function updateRecord(names: readonly string[], options: Options): Promise<void> {
+    if (!options.list) {
+        requirePrograms(pendingScenarios(select(names), readResults()).map(({ name }) => name));
+        const env = { MOCHA_OPTIONS: "--bail --exit --reporter ./scripts/scenarios/reporter.ts" };
+        const run = (sequence: Sequence) => removeLeftovers().then(() => passes(sequence, options, env));
+        await runPending(select(names), { run, results: readResults });
+    }
+    const [scenarios, results] = [select(names), readResults()];
+    console.log(reportOf(scenarios, results).join("\n"));
+    process.exitCode = pendingGroups(scenarios, results).length === 0 ? 0 : 1;
 }
 
 function select(names: readonly string[]): Scenario[] {
     const all = readScenarios().map((scenario) => ({ ...scenario, ...reducedCoverage(process.env) }));
-    const known = all.map(({ name }) => name);
-    const find = (name: string): Scenario =>
-        all[known.indexOf(name)] ?? program.error(`unknown scenario ${name}; ${didYouMean(name, known, "see --list")}`);
-    return names.length === 0 ? all : [...new Set(names)].map(find);
+    requireKnown(
+        names,
+        all.map(({ name }) => name),
+    );
+    return names.length === 0 ? all : all.filter(({ name }) => expand(names).includes(name));
+}
+
+function requireKnown(names: readonly string[], scenarios: readonly string[]): void {
+    const known = [...Object.keys(groups), ...scenarios];
+    const unknown = names.find((name) => !known.includes(name));
+    if (unknown !== undefined) {
+        refuse(`unknown scenario or group ${unknown}; ${didYouMean(unknown, known, "see --list")}`);
+    }
 }
 
 function requirePrograms(names: readonly string[]): void {
@@ -61,24 +89,16 @@ function requirePrograms(names: readonly string[]): void {
     }
 }
 
-async function run(names: readonly string[], options: Options): Promise<void> {
-    await removeLeftovers();
-    console.log(`== ${names.join(", ")}`);
-    const flags = (["online", "offline"] as const).flatMap((flag) => (options[flag] ? `--${flag}` : []));
-    const env = { MOCHA_OPTIONS: "--bail --exit --reporter ./scripts/scenarios/reporter.ts" };
-    await execa("scripts/test-day2.sh", [...names, ...flags], { env, stdio: "inherit", reject: false });
+function refuse(message: string): never {
+    program.error(message, { exitCode: 2 });
 }
 
-function report(scenarios: readonly Scenario[]): void {
-    const results = readResults();
-    for (const scenario of scenarios) {
-        const last = results[scenario.name];
-        const details = last ? `${last.date}  ${last.commit}  ${last.tests} tests, ${last.minutes} min` : "";
-        console.log(`${scenario.name.padEnd(22)}${stateOf(scenario, results).padEnd(12)}${details}`.trimEnd());
-    }
-    const pending = pendingScenarios(scenarios, results).length;
-    console.log(`${pending} of ${scenarios.length} scenarios are pending`);
-    process.exitCode = pending === 0 ? 0 : 1;
+async function passes(sequence: Sequence, options: Options, env: NodeJS.ProcessEnv = {}): Promise<boolean> {
+    console.log(`== ${sequence.join(", ")}`);
+    const flags = (["online", "offline"] as const).flatMap((flag) => (options[flag] ? `--${flag}` : []));
+    const args = [...sequence, ...flags];
+    const { failed } = await execa("scripts/scenarios/run-sequence.sh", args, { env, stdio: "inherit", reject: false });
+    return !failed;
 }
 
 void program.parseAsync();

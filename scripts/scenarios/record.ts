@@ -3,63 +3,76 @@ import type { Scenario } from "./scenarios";
 
 export const recordFile = "test/e2e/results.json";
 
-/** The last run of a scenario. */
-export interface Result {
-    readonly passed: boolean;
-    readonly tree: string;
+/** When something ran. */
+interface Run {
     /** The commit that was tested, with the suffix `-dirty` if there were uncommitted changes. */
     readonly commit: string;
     readonly date: string;
+}
+
+/** The last run of a scenario. */
+export interface Result extends Run {
+    readonly passed: boolean;
+    readonly tree: string;
     readonly tests: number;
     readonly minutes: number;
     /** The environment variables that made the run skip tests, such as `E2E_KILLS=0`. */
     readonly reducedBy?: string;
-    /**
-     * Set when a developer declares, with --unaffected, that this successful run still counts although the source has
-     * changed. `tree` is the hash of the new source.
-     */
-    readonly unaffected?: { readonly tree: string; readonly reasons: readonly string[] };
 }
 
-export type Results = Readonly<Record<string, Result>>;
-export type State = "passed" | "unaffected" | "outdated" | "partial" | "failed" | "not run";
+export interface GroupResult {
+    /** The last run after which all of the group's scenarios had passed in full, on the same source. */
+    readonly lastPass?: Run;
+    /** Lets an interrupted or failed group resume. */
+    readonly scenarios: Readonly<Record<string, Result>>;
+}
 
-export function stateOf({ name, tree, reducedBy }: Scenario, results: Results): State {
-    const result = results[name];
+/** The record, by the name of the group. */
+export type Results = Readonly<Record<string, GroupResult>>;
+export type State = "passed" | "outdated" | "partial" | "failed" | "not run";
+
+export function stateOf({ name, group, tree, reducedBy }: Scenario, results: Results): State {
+    const result = results[group]?.scenarios[name];
     if (result === undefined || !result.passed) {
         return result === undefined ? "not run" : "failed";
     }
     if (result.reducedBy !== undefined && result.reducedBy !== reducedBy) {
         return "partial";
     }
-    if (result.tree === tree) {
-        return "passed";
-    }
-    return result.unaffected?.tree === tree ? "unaffected" : "outdated";
+    return result.tree === tree ? "passed" : "outdated";
 }
 
-/** The e2e scenarios that still have to pass before a release. */
+/** The scenarios that have not passed on the current source. */
 export function pendingScenarios(scenarios: readonly Scenario[], results: Results): Scenario[] {
-    return scenarios.filter((scenario) => !["passed", "unaffected"].includes(stateOf(scenario, results)));
+    return scenarios.filter((scenario) => stateOf(scenario, results) !== "passed");
 }
 
-/** Keeps earlier passes of these e2e scenarios valid after a code change. `reason` says why no rerun is needed. */
-export function carryOver(scenarios: readonly Scenario[], results: Results, reason: string): Results {
-    const carried = scenarios.flatMap((scenario): [string, Result][] => {
-        const result = results[scenario.name];
-        const unaffected = { tree: scenario.tree, reasons: [...(result?.unaffected?.reasons ?? []), reason] };
-        return result && stateOf(scenario, results) === "outdated" ? [[scenario.name, { ...result, unaffected }]] : [];
-    });
-    return { ...results, ...Object.fromEntries(carried) };
+/** The groups that still have to pass before a release. */
+export function pendingGroups(scenarios: readonly Scenario[], results: Results): string[] {
+    return [...new Set(pendingScenarios(scenarios, results).map(({ group }) => group))];
+}
+
+/** Adds a scenario's result to the record. Its group passes if none of `all` its scenarios is pending any more. */
+export function withResult(
+    results: Results,
+    { name, group }: Scenario,
+    result: Result,
+    all: readonly Scenario[],
+): Results {
+    const scenarios = { ...results[group]?.scenarios, [name]: result };
+    const lastPass = pendingGroups(all, { [group]: { scenarios } }).includes(group)
+        ? results[group]?.lastPass
+        : { commit: result.commit, date: result.date };
+    return { ...results, [group]: { ...(lastPass === undefined ? {} : { lastPass }), scenarios } };
 }
 
 export function readResults(): Results {
     return existsSync(recordFile) ? (JSON.parse(readFileSync(recordFile, "utf8")) as Results) : {};
 }
 
-/** Merges results into the results file, which is replaced atomically. */
+/** Replaces the record atomically. Its groups are sorted, so that records from several computers can be merged. */
 export function saveResults(results: Results): void {
-    const entries = Object.entries({ ...readResults(), ...results }).sort(([one], [other]) => (one < other ? -1 : 1));
+    const entries = Object.entries(results).sort(([one], [other]) => (one < other ? -1 : 1));
     writeFileSync(`${recordFile}.new`, `${JSON.stringify(Object.fromEntries(entries), null, 4)}\n`);
     renameSync(`${recordFile}.new`, recordFile);
 }

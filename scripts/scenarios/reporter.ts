@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import { execaSync } from "execa";
 import { type MochaOptions, reporters, type Runner } from "mocha";
 import { reducedCoverage } from "./coverage";
-import { recordFile, saveResults } from "./record";
+import { readResults, recordFile, saveResults, withResult } from "./record";
 import { readScenarios } from "./scenarios";
 
 /** Extends Mocha's spec reporter to save each e2e scenario's result as soon as the scenario ends. */
@@ -30,17 +30,20 @@ export = class RecordingReporter extends reporters.Spec {
 
     private record(): void {
         const { name, started, tests, failures } = this.current;
-        const tree = this.scenarios.find((each) => each.name === name)?.tree;
-        if (tree === undefined) {
+        const scenario = this.scenarios.find((each) => each.name === name);
+        if (scenario === undefined) {
             return;
         }
+        const { tree } = scenario;
         if (!readScenarios().some((each) => each.tree === tree)) {
             console.error(`the result of ${name} was not saved, because files changed during the run`);
             return;
         }
         const [date, minutes] = [new Date().toISOString().slice(0, 10), Math.round((Date.now() - started) / 60_000)];
         const result = { passed: tests > 0 && failures === 0, tree, commit: this.commit, date, tests, minutes };
-        saveResults({ [name]: { ...result, ...reducedCoverage(process.env) } });
+        saveResults(
+            withResult(readResults(), scenario, { ...result, ...reducedCoverage(process.env) }, this.scenarios),
+        );
     }
 };
 

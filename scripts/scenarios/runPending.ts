@@ -1,20 +1,21 @@
+import { groups, type Sequence, sequencesOf } from "./groups";
 import { pendingScenarios, type Results } from "./record";
 import type { Scenario } from "./scenarios";
 
 export interface Runner {
     /** Runs scenarios in order on one new cluster, and stops at the first failure. */
-    run(names: readonly string[]): Promise<void>;
+    run(names: Sequence): Promise<unknown>;
     results(): Results;
 }
 
-/** Runs each pending scenario once. After a failure, the remaining scenarios continue on a new cluster. */
-export async function runPending(scenarios: readonly Scenario[], runner: Runner): Promise<void> {
-    let waiting = pendingScenarios(scenarios, runner.results());
-    while (waiting.length > 0) {
-        const cluster = waiting[0]?.cluster;
-        const group = waiting.filter((each) => each.cluster === cluster);
-        await runner.run(group.map(({ name }) => name));
-        const [failed] = pendingScenarios(group, runner.results());
-        waiting = pendingScenarios(waiting, runner.results()).filter((each) => each !== failed);
+/** Runs each pending scenario once. After a failure, the rest of that sequence continues on a new cluster. */
+export async function runPending(scenarios: readonly Scenario[], runner: Runner, all = groups): Promise<void> {
+    const pending = (): string[] => pendingScenarios(scenarios, runner.results()).map(({ name }) => name);
+    for (let waiting of sequencesOf(pending(), all)) {
+        while (waiting.length > 0) {
+            await runner.run(waiting);
+            // The first one that is still pending has failed.
+            waiting = waiting.filter((name) => pending().includes(name)).slice(1);
+        }
     }
 }

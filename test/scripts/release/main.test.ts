@@ -68,13 +68,13 @@ describe("npm run release", () => {
         });
     }
 
-    it("refuses while a scenario has not passed", () => {
+    it("refuses while a group of scenarios has not passed", () => {
         folder.write("test/e2e/scenarios/dayTwo/upgrade.ts", "");
 
         const { status, stderr } = release();
 
         assert.equal(status, 1);
-        assert.match(stderr, /scenarios: these tests have not yet passed on the current code: upgrade;/);
+        assert.match(stderr, /scenarios: .*: controlPlanes;/);
     });
 
     it("writes nothing for a package that loads only in the checkout", () => {

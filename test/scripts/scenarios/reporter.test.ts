@@ -18,8 +18,8 @@ describe("the reporter of scenarios", () => {
     ] as const) {
         it(`keeps the first scenario's pass, and records ${String(expected)} for ${title} in the second`, () => {
             const cwd = mkdtempSync(join(tmpdir(), "scenarios-"));
-            writeIn(cwd, "test/e2e/scenarios/dayTwo/first.ts", `describe("first", () => { ${passes} });`);
-            writeIn(cwd, "test/e2e/scenarios/dayTwo/second.ts", `describe("second", () => { ${body} });`);
+            writeIn(cwd, "test/e2e/scenarios/dayTwo/ownProgram.ts", `describe("first", () => { ${passes} });`);
+            writeIn(cwd, "test/e2e/scenarios/dayTwo/repair.ts", `describe("second", () => { ${body} });`);
             const commit = "git init; git -c user.name=A -c user.email=a@example.com commit --allow-empty -m A";
             spawnSync("bash", ["-c", commit], { cwd });
             const mocha = ["--import", require.resolve("tsx"), require.resolve("mocha/bin/mocha.js")];
@@ -29,7 +29,9 @@ describe("the reporter of scenarios", () => {
 
             const results = JSON.parse(readFileSync(join(cwd, recordFile), "utf8")) as Results;
             rmSync(cwd, { recursive: true });
-            assert.deepEqual([results["first"]?.passed, results["second"]?.passed], [true, expected]);
+            const { scenarios, lastPass } = results["component"] ?? assert.fail("the group has no record");
+            assert.deepEqual([scenarios["ownProgram"]?.passed, scenarios["repair"]?.passed], [true, expected]);
+            assert.equal(lastPass?.commit, expected === true ? scenarios["repair"]?.commit : undefined);
         });
     }
 });

@@ -49,7 +49,7 @@ describe("pulumi-kubeadm prepare", () => {
         const run = folder.bash("scripts/test-day2.sh upgrde --offline");
 
         assert.equal(run.status, 2);
-        assert.match(run.stderr, /^unknown scenario upgrde; .*--all --list/);
+        assert.match(run.stderr, /^unknown scenario or group upgrde; .*--list/);
         assert.deepEqual(folder.calls("ran offline/build-mirror.sh "), []);
     });
 

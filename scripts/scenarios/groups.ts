@@ -1,0 +1,71 @@
+import { existsSync, readdirSync } from "node:fs";
+import { basename } from "node:path";
+
+export const scenarioFolder = "test/e2e/scenarios/dayTwo";
+
+/** The scenarios that run on one cluster, in order. Each of them can also run alone, on a new cluster. */
+export type Sequence = readonly string[];
+
+/** Maps a group's name to its clusters, which are created one after the other. */
+export type Groups = Readonly<Record<string, readonly Sequence[]>>;
+
+export const groups: Groups = {
+    controlPlanes: [
+        ["status", "reboot", "reconfigure", "review", "scale", "replaceMore", "killedEngine", "lostMachine", "renewal"],
+        ...separately("migration", "restore", "hardening", "years", "upgrade", "rotation", "deadMachine"),
+    ],
+    etcd: [["externalEtcd", "lostMembers", "restoreEtcd"], ...separately("scaleEtcd", "ownCa")],
+    existingMachines: separately("slowBoot", "hosts", "mistakes", "adoptOwn"),
+    oneControlPlane: [
+        ["registryCa", "twoLoadBalancers"],
+        ["workerPools", "withoutNodes"],
+        ...separately("charts", "s3", "userData", "app", "serving"),
+    ],
+    component: separately("ownProgram", "repair"),
+    // Each asserts how a cluster of its kind is created.
+    creation: separately(
+        "adoptKubeadm",
+        "cilium",
+        "closedNetwork",
+        "componentAddons",
+        "dualStack",
+        "firstFormat",
+        "fiveControlPlanes",
+        "hostsEtcd",
+        "hostsVirtualAddress",
+        "lifeCycle",
+        "newProject",
+        "nextMinor",
+        "ownNetwork",
+        "ownSettings",
+        "withoutRoutes",
+    ),
+    // Each simulates another computer, network or cloud.
+    environment: separately("cloudInit", "newOpenSsh", "online", "testAws", "userComputer", "virtualMachine"),
+};
+
+/** `replace` is in no group, because it only imports a test that `npm run test:e2e` runs. */
+export const ungrouped = ["replace"];
+
+/** The names of the scenario files in the current folder. */
+export function scenarioNames(): string[] {
+    return existsSync(scenarioFolder) ? readdirSync(scenarioFolder).map((file) => basename(file, ".ts")) : [];
+}
+
+/** Replaces the name of each group with those of its scenarios. */
+export function expand(names: readonly string[], all = groups): string[] {
+    return [...new Set(names.flatMap((name) => (Object.hasOwn(all, name) ? (all[name] ?? []).flat() : name)))];
+}
+
+/** Divides scenarios among clusters, in the order of their groups. A scenario without a group gets its own cluster. */
+export function sequencesOf(names: readonly string[], all = groups): Sequence[] {
+    const sequences = Object.values(all).flat();
+    return [
+        ...sequences.map((sequence) => sequence.filter((name) => names.includes(name))),
+        ...separately(...names.filter((name) => !sequences.flat().includes(name))),
+    ].filter(({ length }) => length > 0);
+}
+
+function separately(...names: string[]): Sequence[] {
+    return names.map((name) => [name]);
+}
