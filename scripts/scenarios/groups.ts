@@ -21,7 +21,7 @@ export const groups: Groups = {
         ["workerPools", "withoutNodes"],
         ...separately("charts", "s3", "userData", "app", "serving"),
     ],
-    component: separately("ownProgram", "repair"),
+    component: [["ownProgram", "repair"]],
     // Each asserts how a cluster of its kind is created.
     creation: separately(
         "adoptKubeadm",

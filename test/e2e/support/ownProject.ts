@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { disableCommandLogs, linkBuiltPlugins } from "../../../cli/stack/pulumiHome";
@@ -35,30 +35,44 @@ export function ownProject() {
                 environment,
                 folder,
             }),
-        /** Installs the release tarball and creates the stack. `index.ts` also deploys an app. */
-        create: async (main: "index.ts" | "clusters.ts") => {
-            disableCommandLogs(environment.PULUMI_HOME);
-            linkBuiltPlugins(environment.PULUMI_HOME);
-            mkdirSync(join(folder, "backend"));
-            cpSync(join(__dirname, "ownProgram"), folder, { recursive: true });
-            write("Pulumi.yaml", "name: shop\nruntime: nodejs\n");
-            const compilerOptions = { strict: true, module: "nodenext", target: "es2022" };
-            write("tsconfig.json", JSON.stringify({ compilerOptions }));
-            const dependencies = {
-                "@pulumi/command": "1.2.1",
-                ...(main === "index.ts" ? { "@pulumi/kubernetes": "4.25.0" } : {}),
-                "@pulumi/pulumi": "^3.248.0",
-                "@pulumi/tls": "^5.6.1",
-            };
-            const devDependencies = { "@types/node": "^20", typescript: "^5" };
-            write("package.json", JSON.stringify({ name: "shop", main, dependencies, devDependencies }));
+        /**
+         * Installs the release tarball and selects the program, of which `index.ts` also deploys an app. Creates the
+         * project and its stack unless they exist.
+         */
+        use: async (main: "index.ts" | "clusters.ts") => {
+            const isNew = !existsSync(join(folder, "backend"));
+            if (isNew) {
+                writeProject(folder, main);
+                disableCommandLogs(environment.PULUMI_HOME);
+                linkBuiltPlugins(environment.PULUMI_HOME);
+            }
+            const manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as object;
+            write("package.json", JSON.stringify({ ...manifest, main }));
             await install(`./${buildTarball(project, sourceFiles(project), folder).filename}`);
-            await pulumi("stack", "init", "dev");
-            await pulumi("config", "set", "network", "172.31.229");
+            if (isNew) {
+                await pulumi("stack", "init", "dev");
+                await pulumi("config", "set", "network", "172.31.229");
+            }
         },
         remove: async () => {
             await pulumi("destroy", "--yes", "--skip-preview");
             rmSync(folder, { recursive: true });
         },
     };
+}
+
+function writeProject(folder: string, main: string): void {
+    mkdirSync(join(folder, "backend"));
+    cpSync(join(__dirname, "ownProgram"), folder, { recursive: true });
+    const compilerOptions = { strict: true, module: "nodenext", target: "es2022" };
+    const dependencies = {
+        "@pulumi/command": "1.2.1",
+        ...(main === "index.ts" ? { "@pulumi/kubernetes": "4.25.0" } : {}),
+        "@pulumi/pulumi": "^3.248.0",
+        "@pulumi/tls": "^5.6.1",
+    };
+    const devDependencies = { "@types/node": "^20", typescript: "^5" };
+    writeFileSync(join(folder, "Pulumi.yaml"), "name: shop\nruntime: nodejs\n");
+    writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions }));
+    writeFileSync(join(folder, "package.json"), JSON.stringify({ name: "shop", dependencies, devDependencies }));
 }

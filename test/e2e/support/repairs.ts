@@ -60,11 +60,14 @@ export async function assertAdviceWorks(cluster: Operated, damages: readonly Dam
 
 export async function hasNoFindings(cluster: Operated): Promise<void> {
     await waitFor("a status without findings", 180, async () => {
-        // The machines share this computer's disk.
-        const findings = (await statusNow(cluster)).findings.filter(({ what }) => !what.startsWith("the file system"));
-        assert.equal(JSON.stringify(findings), "[]");
+        assert.equal(JSON.stringify(withoutDiskNotes((await statusNow(cluster)).findings)), "[]");
         return true;
     });
+}
+
+/** The machines share this computer's disk, so a test cannot control whether they note that it is filling up. */
+export function withoutDiskNotes(findings: Status["findings"]): Status["findings"] {
+    return findings.filter(({ severity, what }) => severity !== "note" || !what.startsWith("the file system"));
 }
 
 export async function statusNow(cluster: Operated, ...flags: string[]): Promise<Status> {

@@ -25,7 +25,7 @@ const settings = {
 describe("the addons of a hardened dual-stack component without workers", () => {
     before(async () => {
         await run(join(checkout, "offline", "build-addon.sh"), ["traefik", "gateway-api", "local-path", "metallb"]);
-        await project.create("clusters.ts");
+        await project.use("clusters.ts");
         await project.configure("machines", { shop: ["load-balancer", "control-plane-1"] });
         await project.pulumi("config", "set", "ipv6Network", "fd6b:229::");
         await project.configure("settings", settings);

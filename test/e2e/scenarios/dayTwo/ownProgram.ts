@@ -6,9 +6,9 @@ import { project } from "../../support/cluster";
 import { Command, lines, run, waitFor } from "../../support/command";
 import { flannelImages } from "../../../../base/software";
 import { containerSettings } from "../../support/hostSettings";
-import { ownProject } from "../../support/ownProject";
+import { project as shop } from "../../support/componentCluster";
 
-const { folder, environment, create, remove, install, write, pulumi, configure, cli } = ownProject();
+const { folder, environment, use, install, write, pulumi, configure, cli } = shop;
 const machines = ["load-balancer", "control-plane-1"];
 
 describe("a user's own program", () => {
@@ -16,13 +16,11 @@ describe("a user's own program", () => {
         if (process.env["PULUMI_KUBEADM_SOURCE"] === "offline") {
             await run(join(project, "offline", "build-kubernetes-provider.sh"), []);
         }
-        await create("index.ts");
+        await use("index.ts");
         await configure("machines", { shop: machines });
         await configure("settings", containerSettings);
         await pulumi("config", "set", "image", flannelImages[0]);
     });
-
-    after(remove);
 
     describe("with the release tarball", () => {
         it("previews all resources before any machine exists", async () => {

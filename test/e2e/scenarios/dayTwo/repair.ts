@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import type { Settings } from "../../support/cluster";
 import { Command, type Finished, run } from "../../support/command";
+import { project } from "../../support/componentCluster";
 import * as damage from "../../support/damages";
 import { containerSettings } from "../../support/hostSettings";
-import { ownProject } from "../../support/ownProject";
 import {
     assertAdviceWorks,
     type Damage,
@@ -12,9 +12,9 @@ import {
     type Operated,
     shell,
     statusNow,
+    withoutDiskNotes,
 } from "../../support/repairs";
 
-const project = ownProject();
 const cluster: Operated = {
     cli: ([command = "", ...args]) => project.cli(command, ...args),
     onMachine: (machine, input) =>
@@ -37,13 +37,12 @@ const diskNotes = /^GOOD TO KNOW\n( {2}\S+: the file system .*\n {6}.*\n)+\n/;
 
 describe("status and repair, on a component in another project", () => {
     before(async () => {
-        await project.create("clusters.ts");
+        // After `ownProgram`, this update changes the settings, and deletes the app and the second cluster.
+        await project.use("clusters.ts");
         await project.configure("machines", { shop: ["load-balancer", "control-plane-1", "worker-1"] });
         await update();
         await hasNoFindings(cluster);
     });
-
-    after(project.remove);
 
     it("changes nothing in a healthy cluster", async () => {
         const before = await project.pulumi("stack", "history");
@@ -139,9 +138,7 @@ describe("status and repair, on a component in another project", () => {
 
         assert.notEqual(code, 0);
         assert.deepEqual(
-            findings
-                .filter(({ what }) => !what.startsWith("the file system"))
-                .map(({ what }) => what.includes("would stop halfway") && output.includes(what)),
+            withoutDiskNotes(findings).map(({ what }) => what.includes("would stop halfway") && output.includes(what)),
             [true, true],
             output,
         );
