@@ -11,15 +11,41 @@ export type Groups = Readonly<Record<string, readonly Sequence[]>>;
 
 export const groups: Groups = {
     controlPlanes: [
-        ["status", "reboot", "reconfigure", "review", "scale", "replaceMore", "killedEngine", "lostMachine", "renewal"],
-        ...separately("migration", "restore", "hardening", "years", "upgrade", "rotation", "deadMachine"),
+        [
+            "migration",
+            "status",
+            "reboot",
+            "reconfigure",
+            "review",
+            "scale",
+            "replaceMore",
+            "killedEngine",
+            "lostMachine",
+            "renewal",
+            "restore",
+            "hardening",
+        ],
+        // These need an older version of Kubernetes. Only a restore could return to it.
+        ["years", "upgrade"],
+        // Starts with the first key for Secrets, which `hardening` has rotated.
+        ["rotation"],
+        // Has two clusters: one with two load balancers, and one with external etcd.
+        ["deadMachine"],
     ],
-    etcd: [["externalEtcd", "lostMembers", "restoreEtcd"], ...separately("scaleEtcd", "ownCa")],
+    etcd: [
+        ["externalEtcd", "lostMembers", "restoreEtcd"],
+        // Starts with one member and an older version of Kubernetes.
+        ["scaleEtcd"],
+        // A CA is given when the cluster is created.
+        ["ownCa"],
+    ],
+    // Each asserts the creation of its cluster, or the first serial of its state.
     existingMachines: separately("slowBoot", "hosts", "mistakes", "adoptOwn"),
     oneControlPlane: [
-        ["registryCa", "twoLoadBalancers"],
+        ["charts", "registryCa", "s3", "twoLoadBalancers", "userData"],
         ["workerPools", "withoutNodes"],
-        ...separately("charts", "s3", "userData", "app", "serving"),
+        // Both assert addons that the first update installs, `serving` on an older version of Kubernetes.
+        ...separately("app", "serving"),
     ],
     component: [["ownProgram", "repair"]],
     // Each asserts how a cluster of its kind is created.

@@ -1,10 +1,14 @@
 import assert from "node:assert/strict";
+import { outOfTurn } from "../../support/turns";
 import type { ApiClient } from "./apiClient";
-import type { LocalCluster, Settings } from "./cluster";
+import type { EngineRun, LocalCluster, Settings } from "./cluster";
 import { waitFor } from "./command";
 import type { EventLog } from "./events";
+import { fatesIn, fatesSaid } from "./fates";
 import { Ledger } from "./ledger";
+import { restarted, restartsSaid, running } from "./restarts";
 import { answeredWithin, Traffic } from "./traffic";
+import { underWorkload } from "./workload";
 
 export interface Expectations {
     /** The exact set of machines whose steps run. */
@@ -13,6 +17,12 @@ export interface Expectations {
     readonly clusterSteps?: readonly string[];
     /** The longest allowed API outage. @default 5 s, which requires three control planes */
     readonly longestGapSeconds?: number;
+    /** Control planes or etcd members that are reconfigured or replaced one at a time. */
+    readonly inTurn?: readonly string[];
+    /** Whether to assert the predictions of `review`. All machines must be running. */
+    readonly isReviewed?: boolean;
+    /** Nodes on which to run a workload that must lose no request. */
+    readonly workloadOn?: readonly string[];
 }
 
 /**
@@ -21,17 +31,46 @@ export interface Expectations {
  * no-op.
  */
 export async function change(cluster: LocalCluster, settings: Settings, expected: Expectations): Promise<void> {
-    cluster.configure(settings);
-    const predicted = await cluster.predictedSteps();
-    const update = await underTraffic(cluster.api, expected.longestGapSeconds ?? 5, async () => {
-        const run = cluster.start();
-        await run.succeeds();
-        return run;
-    });
+    const { longestGapSeconds = 5, inTurn = [], isReviewed = false, workloadOn } = expected;
+    const update = (): Promise<EngineRun> => underTraffic(cluster.api, longestGapSeconds, () => updated(cluster));
+    const check = async (): Promise<void> => {
+        const predicted = await cluster.predictedSteps();
+        const { events } = await (isReviewed ? asReviewed(cluster, update) : update());
 
-    assert.deepEqual(update.events.operations(), predicted);
-    assertTouched(cluster.stack, update.events, expected);
-    await isSettled(cluster);
+        assert.deepEqual(events.operations(), predicted);
+        assertTouched(cluster.stack, events, expected);
+        assert.deepEqual(outOfTurn(events.steps(), inTurn), []);
+        await isSettled(cluster);
+    };
+
+    cluster.configure(settings);
+    await (workloadOn === undefined ? check() : losesNoRequest(cluster, workloadOn, check));
+}
+
+/** Runs an update, and asserts that `review` predicted what happens to each machine, in order, and every restart. */
+export async function asReviewed(cluster: LocalCluster, update = () => updated(cluster)): Promise<EngineRun> {
+    const { refused, happens } = await cluster.review();
+    assert.deepEqual(refused, []);
+    const before = await running(cluster);
+
+    const run = await update();
+
+    const after = await running(cluster);
+    assert.deepEqual(fatesIn(run.events.steps(), happens, run.events.rolledOut()), fatesSaid(happens));
+    assert.deepEqual(restarted(before, after), restartsSaid(happens));
+    return run;
+}
+
+/** Asserts that no DNS lookup, Service call or NodePort call of a workload on `nodes` fails during an update. */
+export async function losesNoRequest(
+    cluster: LocalCluster,
+    nodes: readonly string[],
+    update: () => Promise<unknown>,
+): Promise<void> {
+    await underWorkload(cluster, nodes, async () => {
+        await update();
+        await addonsAreRolledOut(cluster);
+    });
 }
 
 /** Like `change`, but replaces the load balancer along with `nodes`, so API availability is not checked. */
@@ -88,6 +127,12 @@ export async function underTraffic<T>(api: ApiClient, longestGapSeconds: number,
     }
     console.log(`      ${seconds(began)} s; ${answeredWithin(longestGapSeconds, answers)}`);
     return result;
+}
+
+async function updated(cluster: LocalCluster): Promise<EngineRun> {
+    const run = cluster.start();
+    await run.succeeds();
+    return run;
 }
 
 function assertTouched(stack: string, events: EventLog, { machines, clusterSteps = [] }: Expectations): void {

@@ -1,6 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { parse, stringify } from "yaml";
 import { software } from "../../../base/software";
 import type { Review } from "../../../cli/review/review";
@@ -55,7 +56,8 @@ export class LocalCluster {
     /** The output of every engine run so far. */
     readonly outputs: string[] = [];
     private readonly configFile: string;
-    private readonly initialSettings: Settings | undefined;
+    /** The settings of the last update, if it succeeded. */
+    private applied: Settings | undefined;
     private started: Promise<unknown> | undefined;
     private runs = 0;
 
@@ -66,7 +68,6 @@ export class LocalCluster {
     ) {
         this.folder = join(project, ".state", stack);
         this.configFile = join(project, `Pulumi.${stack}.yaml`);
-        this.initialSettings = settings;
         if (settings !== undefined) {
             this.configure({});
         }
@@ -93,8 +94,8 @@ export class LocalCluster {
 
     /** Changes the stack's configuration; undefined removes a key. */
     configure(changes: Settings): void {
-        this.settings = { ...this.settings, ...changes };
-        const entries = Object.entries(this.settings).filter(([, value]) => value !== undefined);
+        const entries = Object.entries({ ...this.settings, ...changes }).filter(([, value]) => value !== undefined);
+        this.settings = Object.fromEntries(entries);
         const config = Object.fromEntries(entries.map(([key, value]) => [`pulumi-kubeadm:${key}`, value]));
         writeFileSync(this.configFile, stringify({ config }));
     }
@@ -142,13 +143,14 @@ export class LocalCluster {
         await this.started;
     }
 
-    /** Starts the cluster with its initial settings plus `changes`, or undoes the edits of earlier scenarios. */
-    async reset(changes: Settings = {}): Promise<void> {
-        const isRunning = this.started !== undefined;
-        this.overwrite({ ...this.initialSettings, ...changes });
-        await this.isStarted();
-        if (isRunning) {
-            await this.start().succeeds();
+    /**
+     * States what a scenario needs of a shared cluster; other keys stay as earlier scenarios left them. Creates or updates
+     * the cluster, unless it already runs with this configuration.
+     */
+    async ensure(settings: Settings = {}): Promise<void> {
+        this.configure(settings);
+        if (!isDeepStrictEqual(this.applied, this.settings)) {
+            await this.start(...(this.runs === 0 ? verbose : [])).succeeds();
         }
     }
 
@@ -320,8 +322,12 @@ export class LocalCluster {
         this.runs += 1;
         const events = new EventLog(join(temporary, `${this.stack}-${this.runs}.events`));
         const command = this.atLowPriority(name, ...args, "--event-log", events.file);
+        const { settings } = this;
         const finished = command.finished.then((result) => {
             this.outputs.push(result.output);
+            if (args[0] !== "preview") {
+                this.applied = result.code === 0 ? settings : undefined;
+            }
             return result;
         });
         return {

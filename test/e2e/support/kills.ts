@@ -6,8 +6,8 @@ import { isAt, killedAt, type Moment } from "./interrupted";
 
 /** A change during which the engine is killed. */
 export interface KilledChange {
-    /** Settings to apply first, in addition to the cluster's initial ones. */
-    readonly before?: Settings;
+    /** The settings that each test starts from. They must undo `change`. */
+    readonly before: Settings;
     readonly change: Settings;
     /** When to kill the engine, most important first. */
     readonly moments: readonly Moment[];
@@ -29,7 +29,7 @@ export function survivesKills(
     { before: settings, change, moments }: KilledChange,
     hasCome: () => Promise<void>,
 ): void {
-    beforeEach(() => cluster.reset(settings));
+    beforeEach(() => cluster.ensure(settings));
 
     for (const [step, milliseconds] of moments.slice(Number(from) - 1, Number(to))) {
         it(`is completed by the next up when the engine was killed ${milliseconds} ms into ${step}`, async () => {
@@ -59,7 +59,7 @@ export function survivesLoss(
     { before: settings, change, machine, moment, flags }: LossyChange,
     hasCome: () => Promise<void>,
 ): void {
-    before(() => cluster.reset(settings));
+    before(() => cluster.ensure(settings));
 
     it("recovers with the next up, and the API stays available", async () => {
         await underTraffic(cluster.api, 5, async () => {

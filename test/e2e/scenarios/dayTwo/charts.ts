@@ -5,11 +5,10 @@ import { join } from "node:path";
 import { flannelImages } from "../../../../base/software";
 import { writeIn } from "../../../support/writeIn";
 import { isSettled } from "../../support/change";
-import { localCluster } from "../../support/clusters";
 import { lines, run } from "../../support/command";
 import { encrypted } from "../../support/hostSettings";
+import { cluster } from "../../support/oneNodeCluster";
 
-const cluster = localCluster("e2e-charts", 199, { controlPlaneNodes: 1, workerNodes: 0, metricsServer: "none" });
 const folder = mkdtempSync(join(tmpdir(), "pulumi-kubeadm-charts-"));
 const password = `pa55: "$(word)" '\${x}`;
 
@@ -59,6 +58,7 @@ describe("charts and manifests", () => {
     let addonSecrets: object;
 
     before(async () => {
+        cluster.configure({ metricsServer: "none" });
         writeIn(folder, "shop/Chart.yaml", "{apiVersion: v2, name: shop, version: 1.0.0}");
         writeIn(folder, "shop/templates/all.yaml", templates);
         await run("tar", ["-czf", "shop.tgz", "shop"], { folder });
@@ -66,8 +66,14 @@ describe("charts and manifests", () => {
         addonSecrets = { shop: secrets, widgets: structuredClone(secrets) };
     });
 
-    after(async () => {
-        await cluster.stop();
+    after(() => {
+        // The next scenario's first update applies this.
+        cluster.configure({
+            charts: undefined,
+            manifests: undefined,
+            addonSecrets: undefined,
+            metricsServer: undefined,
+        });
         rmSync(folder, { recursive: true });
     });
 

@@ -6,7 +6,7 @@ import { isHealthyWith } from "../../support/status";
 import { cluster } from "../../support/etcdCluster";
 
 describe("external etcd", () => {
-    before(() => cluster.reset());
+    before(() => cluster.ensure());
 
     it("has three voting members, and needs no second update", async () => {
         await isSettled(cluster);
@@ -54,14 +54,18 @@ describe("external etcd", () => {
         await cluster.start().succeeds();
         const before = await machines(cluster);
 
-        await change(cluster, { replace: members }, { machines: members });
+        await change(cluster, { replace: members }, { machines: members, inTurn: members });
 
         await allMembersVote(cluster);
         assert.deepEqual(changed(before, await machines(cluster)), members);
     });
 
     it("applies a changed flag to one member at a time, after taking a snapshot", async () => {
-        await change(cluster, { etcdExtraArgs: { "quota-backend-bytes": "4294967296" } }, { machines: members });
+        await change(
+            cluster,
+            { etcdExtraArgs: { "quota-backend-bytes": "4294967296" } },
+            { machines: members, inTurn: members },
+        );
 
         for (const member of members) {
             assert.match(await cluster.process(member, "etcd"), /^--quota-backend-bytes=4294967296$/m, member);

@@ -1,26 +1,25 @@
 import assert from "node:assert/strict";
 import { change, isSettled } from "../../support/change";
-import { controlPlanes, localCluster } from "../../support/clusters";
+import { controlPlanes } from "../../support/clusters";
 import { pause } from "../../support/command";
+import { cluster, withWorkers } from "../../support/dayTwoCluster";
 import { hardeningHolds, keysInEtcd } from "../../support/hardening";
 import { killedAt } from "../../support/interrupted";
 import { lose, restore } from "../../support/restores";
 import { isHealthyWith } from "../../support/status";
 
-const cluster = localCluster("e2e-hardening", 219, { controlPlaneNodes: 3, workerNodes: 1 });
 const secrets = "/api/v1/namespaces/default/secrets";
 
+// Encryption cannot be turned off again, so this scenario comes last.
 describe("a running cluster that is hardened", () => {
     let snapshot: string;
 
     before(async () => {
-        await cluster.isStarted();
+        await cluster.ensure(withWorkers(1));
         for (let number = 0; number < 250; number += 1) {
             await write(`old-${number}`, "old", number === 0);
         }
     });
-
-    after(() => cluster.stop());
 
     it("applies all hardening in one update, while Secrets stay readable across API servers", async () => {
         assert.deepEqual(await keysInEtcd(cluster), ["plain"]);

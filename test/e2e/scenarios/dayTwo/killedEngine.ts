@@ -4,7 +4,7 @@ import { waitFor } from "../../support/command";
 import { joinsAfterTokenExpiry } from "../../support/expiredToken";
 import { killed, killedAt, type Moment } from "../../support/interrupted";
 import { survivesKills, type KilledChange } from "../../support/kills";
-import { cluster } from "../../support/dayTwoCluster";
+import { cluster, withWorkers } from "../../support/dayTwoCluster";
 import { controlPlanesAre, workersAre } from "../../support/nodes";
 
 interface ChangeOfNodes extends Omit<KilledChange, "before"> {
@@ -48,7 +48,7 @@ const changes: readonly ChangeOfNodes[] = [
 
 for (const { title, ...change } of changes) {
     describe(`${title}, when the engine is killed`, () => {
-        survivesKills(cluster, { before: { workerNodes: 1 }, ...change }, async () => {
+        survivesKills(cluster, { before: withWorkers(1), ...change }, async () => {
             await controlPlanesAre(cluster, [1, 2, 3]);
             await workersAre(cluster, [1]);
         });
@@ -56,7 +56,7 @@ for (const { title, ...change } of changes) {
 }
 
 describe("a control plane replacement that is reverted midway", () => {
-    before(() => cluster.reset({ workerNodes: 1 }));
+    before(() => cluster.ensure(withWorkers(1)));
 
     const moments: readonly { title: string; moment: Moment }[] = [
         { title: "makes the control plane a member again", moment: ["delete-replaced control-plane-3-token", 10] },
@@ -81,7 +81,7 @@ describe("a control plane replacement that is reverted midway", () => {
 });
 
 describe("a control plane replacement that resumes after its bootstrap token has expired", () => {
-    before(() => cluster.reset({ workerNodes: 1 }));
+    before(() => cluster.ensure(withWorkers(1)));
 
     it("admits the control plane again", async () => {
         cluster.configure({ replace: ["control-plane-2"] });
@@ -95,7 +95,7 @@ async function isTakenBack(kill: () => Promise<void>): Promise<void> {
     await underTraffic(cluster.api, 5, async () => {
         cluster.configure({ replace: ["control-plane-3"] });
         await kill();
-        cluster.configure({ replace: [] });
+        cluster.configure({ replace: undefined });
         await cluster.start().succeeds();
     });
 

@@ -1,8 +1,8 @@
-import { cluster } from "../../support/dayTwoCluster";
+import { cluster, withWorkers } from "../../support/dayTwoCluster";
 import { controlPlanesAre, workersAre } from "../../support/nodes";
 import { type LossyChange, survivesLoss } from "../../support/kills";
 
-interface LossOfNode extends LossyChange {
+interface LossOfNode extends Omit<LossyChange, "before"> {
     readonly title: string;
 }
 
@@ -25,7 +25,7 @@ const losses: readonly LossOfNode[] = [
 
 for (const { title, ...loss } of losses) {
     describe(`permanent loss, mid-update, of ${title}`, () => {
-        survivesLoss(cluster, { ...loss, before: { workerNodes: 1 } }, async () => {
+        survivesLoss(cluster, { ...loss, before: withWorkers(1) }, async () => {
             await controlPlanesAre(cluster, [1, 2, 3]);
             await workersAre(cluster, [1]);
         });

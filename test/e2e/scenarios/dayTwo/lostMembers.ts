@@ -6,6 +6,7 @@ describe("replacing an external etcd member, when the engine is killed", () => {
     survivesKills(
         cluster,
         {
+            before: { replace: undefined },
             change: { replace: ["etcd-1"] },
             moments: [
                 ["delete-replaced etcd-1-admit", 500],
@@ -28,6 +29,7 @@ describe("replacing an external etcd member, when the new machine is permanently
     survivesLoss(
         cluster,
         {
+            before: { replace: undefined },
             change: { replace: ["etcd-2"] },
             machine: "etcd-2",
             moment: ["create-replacement etcd-2-join", 1000],

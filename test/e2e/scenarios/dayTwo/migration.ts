@@ -5,26 +5,25 @@ import { previousRelease, programOf } from "../../../support/earlierRelease";
 import { metricsSeconds } from "../../support/autoscaler";
 import { change, isSettled, underTraffic } from "../../support/change";
 import { startDocker } from "../../support/cluster";
-import { controlPlanes, localCluster } from "../../support/clusters";
+import { controlPlanes } from "../../support/clusters";
 import { lines, run, waitFor } from "../../support/command";
+import { cluster } from "../../support/dayTwoCluster";
 import { isAt, killedAt } from "../../support/interrupted";
 
 const from = "1.36.4";
 const to = defaultKubernetes;
 const workers = ["worker-1", "worker-2", "worker-3"];
 
-const cluster = localCluster("e2e-migration", 202, { kubernetesVersion: from, controlPlaneNodes: 3, workerNodes: 3 });
-
+// This scenario creates the shared cluster, so it comes first.
 describe(`a running cluster of commit ${previousRelease}, whose workers have their own steps`, () => {
     before(async function () {
         const folder = programOf(previousRelease, this);
         await startDocker();
+        cluster.configure({ kubernetesVersion: from, workerNodes: workers.length });
         await cluster.upWith(folder);
         rmSync(folder, { recursive: true });
         await runPodOnEachWorker();
     });
-
-    after(() => cluster.stop());
 
     it("migrates without evicting a pod, although the engine is killed in the rollout", async () => {
         const before = await list("nodes,pods", "{.metadata.uid}");

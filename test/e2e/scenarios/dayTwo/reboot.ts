@@ -2,14 +2,14 @@ import assert from "node:assert/strict";
 import { isSettled, underTraffic } from "../../support/change";
 import { controlPlanes } from "../../support/clusters";
 import { run } from "../../support/command";
-import { cluster } from "../../support/dayTwoCluster";
+import { cluster, withWorkers } from "../../support/dayTwoCluster";
 import { isHealthyWith, statusOf } from "../../support/status";
 
 const needy = ["control-plane-2", "worker-1"];
 
 describe("machines that need a reboot after OS updates", () => {
     before(async () => {
-        await cluster.reset();
+        await cluster.ensure(withWorkers(2));
         await Promise.all(needy.map((machine) => cluster.onMachine(machine, "touch /run/reboot-required")));
     });
 

@@ -3,7 +3,7 @@ import { change, underTraffic } from "../../support/change";
 import { controlPlanes } from "../../support/clusters";
 import type { Settings } from "../../support/cluster";
 import { waitFor } from "../../support/command";
-import { cluster } from "../../support/dayTwoCluster";
+import { cluster, withWorkers } from "../../support/dayTwoCluster";
 
 const auditFlags = { "audit-policy-file": "/etc/kubernetes/files/audit.yaml", "audit-log-path": "-" };
 const flags = { "max-requests-inflight": "900", ...auditFlags };
@@ -12,7 +12,7 @@ describe("settings of a running cluster", () => {
     let nodes: string[] = [];
 
     before(async () => {
-        await cluster.reset();
+        await cluster.ensure(withWorkers(2));
         nodes = await cluster.readyNodes();
     });
 
@@ -35,7 +35,11 @@ describe("settings of a running cluster", () => {
             registryMirrors: { "registry.example.test": ["http://127.0.0.1:9"] },
         };
 
-        await change(cluster, settings, { machines: nodes, clusterSteps: ["load-balancer-haproxy"] });
+        await change(cluster, settings, {
+            machines: nodes,
+            clusterSteps: ["load-balancer-haproxy"],
+            inTurn: controlPlanes,
+        });
 
         for (const machine of controlPlanes) {
             assert.match(await cluster.process(machine, "kube-apiserver"), /^--max-requests-inflight=900$/m, machine);
@@ -123,7 +127,10 @@ describe("settings of a running cluster", () => {
         assert.match(await cluster.process("control-plane-1", "kube-apiserver"), /^--max-requests-inflight=900$/m);
         // The revert restores the previous configuration, but the failed node's settle step still runs.
         await change(cluster, { apiServerExtraArgs: flags }, { machines: ["control-plane-1"] });
-        await change(cluster, { apiServerExtraArgs: {} }, { machines: controlPlanes });
+    });
+
+    it("restart only the API servers when their flags are removed, as the review predicts", async () => {
+        await change(cluster, { apiServerExtraArgs: {} }, { machines: controlPlanes, isReviewed: true });
     });
 });
 

@@ -13,7 +13,7 @@ describe("a registry with a private CA", () => {
     let pem: string;
 
     before(async () => {
-        await cluster.reset();
+        await cluster.ensure();
         const subject = ["-subj", "/CN=registry", "-addext", `subjectAltName=IP:${address}`];
         pem = await run("openssl", ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", "-", ...subject]);
         server = createServer({ key: pem, cert: pem }, ({ url }, response) => {

@@ -31,7 +31,7 @@ describe("a certificate that expires in 60 days", () => {
     before(() => endIn60Days(["control-plane-2"]));
 
     it("is detected by an unrelated update, and reported in the outputs", async () => {
-        await change(cluster, { schedulerExtraArgs: { v: "1" } }, { machines: controlPlanes });
+        await change(cluster, { schedulerExtraArgs: { v: "2" } }, { machines: controlPlanes });
 
         const daysLeft = await daysOf("control-plane-2");
         assert.ok(daysLeft > 50 && daysLeft < 65, `${daysLeft} days are left`);
@@ -54,7 +54,7 @@ describe("a certificate that expires in 60 days", () => {
 
 /** Gives these control planes certificates that expire in 60 days, outside the renewal window. */
 async function endIn60Days(machines: readonly string[]): Promise<void> {
-    await cluster.reset({ renewCertificatesBefore: 30 });
+    await cluster.ensure({ renewCertificatesBefore: 30 });
     await Promise.all(machines.map((machine) => shortenCertificate(cluster, machine, 60)));
 }
 

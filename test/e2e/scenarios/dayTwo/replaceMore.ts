@@ -2,16 +2,16 @@ import assert from "node:assert/strict";
 import { change, changeWithLoadBalancer } from "../../support/change";
 import { controlPlanes } from "../../support/clusters";
 import { run } from "../../support/command";
-import { cluster } from "../../support/dayTwoCluster";
+import { cluster, withWorkers } from "../../support/dayTwoCluster";
 import { controlPlanesAre, machineOf } from "../../support/nodes";
 
 describe("the `replace` setting", () => {
-    before(() => cluster.reset({ workerNodes: 1 }));
+    before(() => cluster.ensure(withWorkers(1)));
 
     it("replaces all three control planes in one update, one at a time", async () => {
         const before = await Promise.all(controlPlanes.map((node) => machineOf(cluster, node)));
 
-        await change(cluster, { replace: controlPlanes }, { machines: controlPlanes });
+        await change(cluster, { replace: controlPlanes }, { machines: controlPlanes, inTurn: controlPlanes });
 
         const after = await Promise.all(controlPlanes.map((node) => machineOf(cluster, node)));
         assert.deepEqual(
@@ -22,7 +22,7 @@ describe("the `replace` setting", () => {
     });
 
     it("replaces a control plane whose machine is dead", async () => {
-        cluster.configure({ replace: [] });
+        cluster.configure({ replace: undefined });
         await cluster.start().succeeds();
         await run("docker", ["kill", cluster.container("control-plane-2")]);
 

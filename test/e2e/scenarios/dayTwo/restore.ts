@@ -3,19 +3,13 @@ import { rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { isSettled } from "../../support/change";
 import { project } from "../../support/cluster";
-import { controlPlanes, localCluster } from "../../support/clusters";
+import { controlPlanes } from "../../support/clusters";
+import { cluster, withWorkers } from "../../support/dayTwoCluster";
 import { killedAt } from "../../support/interrupted";
 import { dataOf, lose, loseQuorum, restore, snapshots, write } from "../../support/restores";
 
-const cluster = localCluster("e2e-backup", 245, {
-    controlPlaneNodes: 3,
-    workerNodes: 1,
-});
-
 describe("a cluster that is lost", () => {
-    before(() => cluster.isStarted());
-
-    after(() => cluster.stop());
+    before(() => cluster.ensure(withWorkers(1)));
 
     it("is restored from its snapshot on new machines after all machines are lost", async () => {
         // This client keeps the CA and credentials from before the loss.

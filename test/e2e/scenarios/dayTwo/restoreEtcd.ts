@@ -6,7 +6,7 @@ import { killedAt } from "../../support/interrupted";
 import { dataOf, lose, loseQuorum, restore, write } from "../../support/restores";
 
 describe("external etcd that is lost", () => {
-    before(() => cluster.reset({ workerNodes: 1 }));
+    before(() => cluster.ensure({ workerNodes: 1, replace: undefined }));
 
     it("is restored from its snapshot on new machines after all machines are lost", async () => {
         // This client keeps the CA and credentials from before the loss.

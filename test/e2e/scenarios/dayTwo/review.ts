@@ -1,32 +1,26 @@
 import assert from "node:assert/strict";
-import type { Happening } from "../../../../cli/review/happenings";
-import { fatesIn, fatesSaid } from "../../support/fates";
+import { asReviewed } from "../../support/change";
 import type { Settings } from "../../support/cluster";
-import { cluster } from "../../support/dayTwoCluster";
-import { restarted, restartsSaid, running } from "../../support/restarts";
+import { cluster, withWorkers } from "../../support/dayTwoCluster";
 
-/** Applied in sequence, starting from three control planes and two workers. */
+/** The edits that no other scenario makes. `reconfigure`, `scale` and `years` review theirs. */
 const edits: readonly (readonly [string, Settings])[] = [
-    ["a flag of the API server", { apiServerExtraArgs: { "max-requests-inflight": "500" } }],
-    ["one more worker, and labels of another", { workerNodes: 3, nodes: { "worker-1": { labels: { disk: "ssd" } } } }],
-    ["adding a kubelet setting and removing the API server flag", { kubelet: { maxPods: 50 }, apiServerExtraArgs: {} }],
-    ["replacing a control plane and a worker", { replace: ["control-plane-2", "worker-2"] }],
+    [
+        "a kubelet setting and an API server flag",
+        { kubelet: { maxPods: 50 }, apiServerExtraArgs: { "max-requests-inflight": "500" } },
+    ],
     ["containerd's settings", { containerd: "oom_score = -500" }],
     ["an HAProxy setting", { haproxy: { defaults: "timeout client 50m" } }],
-    ["removing control planes and a named worker", { replace: [], controlPlaneNodes: 1, withoutNodes: ["worker-1"] }],
-    ["more control planes", { controlPlaneNodes: 3 }],
 ];
 
 describe("npm run review", () => {
-    before(() => cluster.reset());
+    before(() => cluster.ensure(withWorkers(2)));
 
     for (const [title, edit] of edits) {
         it(`predicts what the update does to each machine, in order: ${title}`, async () => {
             cluster.configure(edit);
 
-            const { refused, happens } = await cluster.review();
-            assert.deepEqual(refused, []);
-            await isDone(happens);
+            await asReviewed(cluster);
         });
     }
 
@@ -50,18 +44,6 @@ describe("npm run review", () => {
         const { steps, happens } = await cluster.review();
         assert.deepEqual([steps, happens], [[], []]);
 
-        await isDone(happens);
+        await asReviewed(cluster);
     });
 });
-
-/** Updates the cluster, and asserts that exactly the predicted changes happen. */
-async function isDone(happens: readonly Happening[]): Promise<void> {
-    const before = await running(cluster);
-    const update = cluster.start();
-    await update.succeeds();
-
-    const after = await running(cluster);
-    const steps = update.events.steps();
-    assert.deepEqual(fatesIn(steps, happens, update.events.rolledOut()), fatesSaid(happens));
-    assert.deepEqual(restarted(before, after), restartsSaid(happens));
-}

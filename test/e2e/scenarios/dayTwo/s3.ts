@@ -5,25 +5,24 @@ import { parse } from "yaml";
 import type { S3Login } from "../../../../config/values/s3";
 import { isSettled } from "../../support/change";
 import { project } from "../../support/cluster";
-import { localCluster } from "../../support/clusters";
 import { lines, run, waitFor } from "../../support/command";
 import { killedAt } from "../../support/interrupted";
 import { Minio } from "../../support/minio";
+import { cluster } from "../../support/oneNodeCluster";
 import { dataOf, lose, write } from "../../support/restores";
 
-const cluster = localCluster("e2e-s3", 226, { controlPlaneNodes: 1, workerNodes: 0, encryptionKeyVersion: 1 });
 const node = "control-plane-1";
 const counter = ["get", "configmap", "counter", "--output", "jsonpath={.data.number}"];
 
 describe("snapshots in S3", () => {
     // This computer, as the machines see it.
-    const s3 = new Minio("172.31.226.1");
+    const s3 = new Minio("172.31.215.1");
     let writer: S3Login;
     let reader: S3Login;
 
     before(async () => {
         await run("minio", ["--version"]);
-        await cluster.isStarted();
+        await cluster.ensure();
         cluster.configure({ etcdSnapshots: { to: "s3://backups/prod", endpoint: s3.endpoint, ca: await s3.create() } });
         writer = await s3.login("writer", "s3:PutObject");
         reader = await s3.login("reader", "s3:GetObject", "s3:ListBucket");

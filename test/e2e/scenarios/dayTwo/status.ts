@@ -6,14 +6,14 @@ import { shortenCertificate } from "../../support/certificates";
 import { waitFor } from "../../support/command";
 import { assertAdviceWorks } from "../../support/repairs";
 import { statusOf, wrong } from "../../support/status";
-import { cluster } from "../../support/dayTwoCluster";
+import { cluster, withWorkers } from "../../support/dayTwoCluster";
 
 const manifests = "/etc/kubernetes/manifests";
 const pki = "/etc/kubernetes/pki";
 
 describe("npm run status", () => {
     before(async () => {
-        await cluster.reset();
+        await cluster.ensure(withWorkers(2));
         await isHealthy();
     });
 

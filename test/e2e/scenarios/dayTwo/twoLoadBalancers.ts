@@ -9,7 +9,7 @@ import { holderOfAddress } from "../../support/loadBalancers";
 import { isHealthyWith } from "../../support/status";
 
 describe("two local load balancers", () => {
-    before(() => cluster.reset());
+    before(() => cluster.ensure());
 
     it("take over from a single one in one update, while the API stays available to the nodes", async () => {
         await updated({ localLoadBalancers: 2 });

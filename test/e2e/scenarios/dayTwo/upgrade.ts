@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { defaultKubernetes } from "../../../../base/kubernetes";
 import { addonsAreRolledOut, isSettled, underTraffic } from "../../support/change";
-import { controlPlanes, localCluster } from "../../support/clusters";
+import { controlPlanes } from "../../support/clusters";
 import { lines, run, waitFor } from "../../support/command";
 import { isAt, killed, killedAt, type Moment } from "../../support/interrupted";
 import { dataOf, snapshots, write } from "../../support/restores";
+import { cluster } from "../../support/upgradeCluster";
 
 const from = "1.36.4";
 const to = defaultKubernetes;
@@ -22,15 +23,9 @@ const moments: readonly Moment[] = [
     ["create-replacement control-plane-2-membership", 200],
 ];
 
-const cluster = localCluster("e2e-upgrade", 246, {
-    kubernetesVersion: from,
-    controlPlaneNodes: 3,
-    workerNodes: 2,
-});
-
 describe(`an upgrade from ${from} to ${to}`, () => {
     before(async () => {
-        await cluster.isStarted();
+        await cluster.ensure({ kubernetesVersion: from, replace: undefined, restoreFrom: undefined });
         await write(cluster, "before");
     });
 

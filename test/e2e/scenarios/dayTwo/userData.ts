@@ -1,29 +1,28 @@
 import assert from "node:assert/strict";
+import { gunzipSync } from "node:zlib";
 import { parse } from "yaml";
 import { localAddress } from "../../../../components/platforms/local/addresses";
 import { keyPair } from "../../../support/keyPair";
 import { isSettled } from "../../support/change";
-import { newCluster } from "../../support/clusters";
 import { run, waitFor } from "../../support/command";
 import { containerMachine } from "../../support/existingMachines";
 import { FakeAws } from "../../support/fakeAws";
+import { cluster } from "../../support/oneNodeCluster";
 import { handOverTokens, pool, userDataFor } from "../../support/selfJoining";
 
-const subnet = "172.31.247.0/24";
-const settings = { controlPlaneNodes: 1, workerNodes: 0, localSubnet: subnet, localApiPort: 27447 };
-const cluster = newCluster("e2e-userdata", { platform: "local", ...settings });
+const subnet = "172.31.215.0/24";
 
 /** Self-joining machines; the second one is killed while it joins. */
-const straight = { name: "self-1", id: "i-0aaaaaaaaaaaaaaa1", address: "172.31.247.201" };
-const killed = { name: "self-2", id: "i-0aaaaaaaaaaaaaaa2", address: "172.31.247.202" };
+const straight = { name: "self-1", id: "i-0aaaaaaaaaaaaaaa1", address: "172.31.215.201" };
+const killed = { name: "self-2", id: "i-0aaaaaaaaaaaaaaa2", address: "172.31.215.202" };
 
 describe("machines that join through user data", () => {
     const aws = new FakeAws(pool.parameter, pool.group);
     let environment = "";
 
     before(async () => {
-        await cluster.isStarted();
-        environment = await aws.listen("172.31.247.1");
+        await cluster.ensure();
+        environment = await aws.listen("172.31.215.1");
         const address = localAddress(subnet, "control-plane-1");
         aws.add({ id: "i-0ccccccccccccccc1", address, allowed: "PutParameter" });
         await Promise.all([straight, killed].map((machine) => make(machine)));
@@ -107,6 +106,9 @@ describe("machines that join through user data", () => {
             `grep --recursive --files-with-matches --fixed-strings '${patterns}' ${folders} 2>/dev/null || true`,
         );
         assert.equal(found, "");
+        // The user data is older than these tokens, so look for any token.
+        const data = gunzipSync(Buffer.from(await userDataFor(cluster), "base64")).toString();
+        assert.doesNotMatch(data, /\b[a-z0-9]{6}\.[a-z0-9]{16}\b/);
     });
 
     it("cause no change in the next update", async () => {

@@ -6,11 +6,14 @@ import { survivesKills, survivesLoss } from "../../support/kills";
 import { workersAre } from "../../support/nodes";
 import { cluster } from "../../support/workerCluster";
 
-const removal = { before: { workerNodes: 3 }, change: { withoutNodes: ["worker-2"] } };
+const removal = {
+    before: { workerNodes: 3, workerPools: undefined, withoutNodes: undefined },
+    change: { withoutNodes: ["worker-2"] },
+};
 
 describe("a worker listed in withoutNodes", () => {
     before(async () => {
-        await cluster.reset(removal.before);
+        await cluster.ensure(removal.before);
         await cluster.kubectl(["apply", "--filename", "-"], await keptPod());
         await cluster.kubectl(["rollout", "status", "deployment/kept", "--timeout", "120s"]);
     });
@@ -41,7 +44,7 @@ describe("a worker listed in withoutNodes", () => {
     });
 
     it("is added again when its name is removed from the list", async () => {
-        await change(cluster, { withoutNodes: [] }, { machines: ["worker-1"], clusterSteps: ["declare"] });
+        await change(cluster, { withoutNodes: undefined }, { machines: ["worker-1"], clusterSteps: ["declare"] });
 
         await workersAre(cluster, [1, 2, 3]);
     });
@@ -71,7 +74,7 @@ describe("permanent loss, mid-update, of a worker that is being removed", () => 
 });
 
 describe("adding a worker, when the update resumes after its bootstrap token has expired", () => {
-    before(() => cluster.reset({ ...removal.before, ...removal.change }));
+    before(() => cluster.ensure({ ...removal.before, ...removal.change }));
 
     it("admits the worker again", async () => {
         cluster.configure({ withoutNodes: [] });

@@ -25,7 +25,7 @@ SystemdCgroup = true
 `;
 
 describe("a new worker pool and an additional worker", () => {
-    before(() => cluster.reset());
+    before(() => cluster.ensure());
 
     it("are added without a step on any other node", async () => {
         await change(

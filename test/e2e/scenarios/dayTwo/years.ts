@@ -1,24 +1,19 @@
 import assert from "node:assert/strict";
 import { defaultKubernetes } from "../../../../base/kubernetes";
 import { shortenCertificate } from "../../support/certificates";
-import { addonsAreRolledOut, change, isSettled, underTraffic } from "../../support/change";
+import { addonsAreRolledOut, change, isSettled, losesNoRequest, underTraffic } from "../../support/change";
 import { controlPlanes, localCluster } from "../../support/clusters";
 import { pause, run } from "../../support/command";
 import { allMembersVote, members } from "../../support/externalEtcd";
 import { killedAt } from "../../support/interrupted";
 import { isHealthyWith, statusOf, wrong } from "../../support/status";
 import { dataOf, lose, restore, write } from "../../support/restores";
-import { underWorkload, Workload } from "../../support/workload";
+import { cluster } from "../../support/upgradeCluster";
+import { Workload } from "../../support/workload";
 
 const from = "1.36.4";
 const to = defaultKubernetes;
 const nodes = [...controlPlanes, "worker-1", "worker-2"];
-
-const cluster = localCluster("e2e-years", 251, {
-    kubernetesVersion: from,
-    controlPlaneNodes: 3,
-    workerNodes: 2,
-});
 
 const externalEtcd = localCluster("e2e-years-etcd", 252, {
     etcd: "external",
@@ -55,7 +50,7 @@ for (const year of years) {
         const kept = nodes.filter((node) => node !== replaced && node !== "worker-2");
         let snapshot = "";
 
-        before(() => cluster.isStarted());
+        before(() => cluster.ensure({ kubernetesVersion: from }));
 
         it("restarts CoreDNS while it answers clients that reuse their source ports", async () => {
             await addonsAreRolledOut(cluster);
@@ -75,7 +70,7 @@ for (const year of years) {
         });
 
         it("resumes an update whose engine was killed while removing a worker", async () => {
-            await losesNoRequest(kept, () =>
+            await losesNoRequest(cluster, kept, () =>
                 underTraffic(cluster.api, 5, async () => {
                     cluster.configure({ workerNodes: 1, replace: undefined });
                     await killedAt(cluster, ["delete worker-2-admit", 500]);
@@ -87,21 +82,22 @@ for (const year of years) {
             assert.deepEqual(await cluster.readyNodes(), [...controlPlanes, "worker-1"]);
         });
 
-        it("adds a worker", async () => {
-            await losesNoRequest(kept, () =>
-                change(cluster, { workerNodes: 2 }, { machines: ["worker-2"], clusterSteps: ["declare"] }),
-            );
+        it("adds a worker and labels another, as the review predicts", async () => {
+            const settings = { workerNodes: 2, nodes: { "worker-1": { labels: { year: `year-${year}` } } } };
+            const expected = { machines: ["worker-1", "worker-2"], clusterSteps: ["declare"] };
+
+            await change(cluster, settings, { ...expected, isReviewed: true, workloadOn: kept });
 
             assert.deepEqual(await cluster.readyNodes(), nodes);
         });
 
-        for (const node of [replaced, "worker-2"]) {
-            it(`replaces ${node}`, async () => {
-                await losesNoRequest(kept, () => change(cluster, { replace: [node] }, { machines: [node] }));
+        it(`replaces ${replaced} and worker-2, as the review predicts`, async () => {
+            const machines = [replaced, "worker-2"];
 
-                await isHealthyWith(cluster, controlPlanes);
-            });
-        }
+            await change(cluster, { replace: machines }, { machines, isReviewed: true, workloadOn: kept });
+
+            await isHealthyWith(cluster, controlPlanes);
+        });
 
         it("reports a certificate that expires soon in `status`", async () => {
             await shortenCertificate(cluster, renewed, 21);
@@ -117,10 +113,9 @@ for (const year of years) {
 
         it("applies a changed API server flag, and renews that certificate", async () => {
             const flag = `${500 + year}`;
+            const settings = { apiServerExtraArgs: { "max-requests-inflight": flag } };
 
-            await losesNoRequest(kept, () =>
-                change(cluster, { apiServerExtraArgs: { "max-requests-inflight": flag } }, { machines: controlPlanes }),
-            );
+            await change(cluster, settings, { machines: controlPlanes, workloadOn: kept });
 
             for (const machine of controlPlanes) {
                 const flags = await cluster.process(machine, "kube-apiserver");
@@ -141,7 +136,7 @@ for (const year of years) {
             const expected = { machines: nodes, clusterSteps: ["kubectl", "upgrade-gate"] };
 
             // The workload is a DaemonSet, so it keeps running on drained nodes.
-            await losesNoRequest(nodes, () => change(cluster, { kubernetesVersion: to }, expected));
+            await change(cluster, { kubernetesVersion: to }, { ...expected, workloadOn: nodes });
 
             await isHealthyWith(cluster, controlPlanes);
         });
@@ -157,14 +152,6 @@ for (const year of years) {
             const data = await dataOf(cluster.api);
             assert.deepEqual([data.includes(`year-${year}`), data.includes("lost")], [true, false]);
         });
-    });
-}
-
-/** Asserts that no DNS lookup, Service call or NodePort call of a workload on `hosts` fails during an update. */
-async function losesNoRequest(hosts: readonly string[], update: () => Promise<void>): Promise<void> {
-    await underWorkload(cluster, hosts, async () => {
-        await update();
-        await addonsAreRolledOut(cluster);
     });
 }
 
