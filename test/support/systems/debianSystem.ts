@@ -1,6 +1,6 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { execa } from "execa";
 import { packageRoot } from "../../../base/packageRoot";
 
@@ -23,7 +23,7 @@ export class DebianSystem {
         const { stdout: root } = await execa(join(__dirname, "root.sh"), [suite], { stderr: "inherit" });
         const system = new DebianSystem(root);
         await system.copyProject();
-        await system.giveHomeToUser();
+        await giveToUser(system.home);
         return system;
     }
 
@@ -34,9 +34,10 @@ export class DebianSystem {
 
     /** Copies a file or folder of this computer to a path that is relative to the user's home. */
     async copy(source: string, target: string): Promise<void> {
-        mkdirSync(join(this.home, target, ".."), { recursive: true });
-        await execa("cp", ["--archive", "--no-target-directory", source, join(this.home, target)]);
-        await this.giveHomeToUser();
+        const path = join(this.home, target);
+        const firstNewParent = mkdirSync(dirname(path), { recursive: true });
+        await execa("cp", ["--archive", "--no-target-directory", source, path]);
+        await giveToUser(firstNewParent ?? path);
     }
 
     remove(): void {
@@ -56,8 +57,8 @@ export class DebianSystem {
             cpSync(join(homedir(), ".npmrc"), join(this.home, ".npmrc"), { dereference: true });
         }
     }
+}
 
-    private async giveHomeToUser(): Promise<void> {
-        await execa("chown", ["--recursive", "--no-dereference", "1000:1000", this.home]);
-    }
+async function giveToUser(path: string): Promise<void> {
+    await execa("chown", ["--recursive", "--no-dereference", "1000:1000", path]);
 }

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
 import { lastRelease, programOf } from "../../../support/earlierRelease";
 import { DebianSystem } from "../../../support/systems/debianSystem";
 import { project } from "../../support/cluster";
-import { Command } from "../../support/command";
+import { Command, run } from "../../support/command";
 import { isClear } from "../../support/hostSettings";
 import { HostsCluster } from "../../support/hostsCluster";
 
@@ -20,8 +20,11 @@ describe("a cluster of the last release behind a bastion, operated by an ordinar
         isClear({ on: (_, script) => cluster.onMachine(machine, script) }, 0);
     const npm = (...args: string[]): Command =>
         new Command(...system.commandLine("env", `PULUMI_STACK=${cluster.stack}`, "npm", "--silent", ...args));
-    const podUids = (): Promise<string> =>
-        npm("run", "kubectl", "--", "get", "pods", "-A", "--output=jsonpath={.items[*].metadata.uid}").succeeds();
+    /** The UID of each pod, and how often each of its containers has restarted. */
+    const pods = (): Promise<string> => {
+        const path = '{range .items[*]}{.metadata.uid} {.status.containerStatuses[*].restartCount}{"\\n"}{end}';
+        return npm("run", "kubectl", "--", "get", "pods", "-A", `--output=jsonpath=${path}`).succeeds();
+    };
     let system: DebianSystem;
     let earlier = "";
 
@@ -35,10 +38,10 @@ describe("a cluster of the last release behind a bastion, operated by an ordinar
             sysctls: { "net.core.somaxconn": 8192 },
         });
         await cluster.upWith(earlier);
-        const cache = join(system.home, ".cache", "pulumi-kubeadm");
-        mkdirSync(join(cache, "offline"), { recursive: true });
+        const cache = "/home/tester/.cache/pulumi-kubeadm";
+        await run(...system.commandLine("mkdir", "--parents", `${cache}/offline`));
         for (const path of ["mirror", "offline/toolchain"]) {
-            symlinkSync(`/opt/cache/${path}`, join(cache, path));
+            await run(...system.commandLine("ln", "--symbolic", `/opt/cache/${path}`, `${cache}/${path}`));
         }
         await system.copy(cluster.folder, join("project", relative(project, cluster.folder)));
         await system.copy(join(project, stackFile), join("project", stackFile));
@@ -57,13 +60,13 @@ describe("a cluster of the last release behind a bastion, operated by an ordinar
         assert.match(output, /Bad file descriptor/);
     });
 
-    it("is updated without restarting a pod", async () => {
-        const pods = await podUids();
+    it("is updated without replacing a pod or restarting a container", async () => {
+        const before = await pods();
 
         await npm("start", "--", "--yes").succeeds();
 
-        assert.notEqual(pods, "");
-        assert.equal(await podUids(), pods);
+        assert.match(before, /^\S+ \d+$/m);
+        assert.equal(await pods(), before);
         await npm("run", "pulumi", "--", "preview", "--expect-no-changes").succeeds();
     });
 

@@ -89,6 +89,6 @@ async function copyBuilds(system: DebianSystem): Promise<void> {
     for (const path of ["offline/toolchain", ...files.map((name) => `mirror/${name}`)]) {
         await system.copy(join(cacheFolder(), path), join(cache, path));
     }
-    // The unpacked images come last, because their files must keep their owners.
+    // The files of the unpacked images must keep their owners.
     await run("cp", ["--archive", realpathSync(join(mirror, "containerd")), join(system.home, cache, "mirror")]);
 }
