@@ -38,6 +38,7 @@ export class Worker {
     private readonly token: pulumi.Output<string>;
     /** Whether prepare.sh has already run in this `pulumi up`. */
     private isPrepared = false;
+    private certified: Promise<NodeArgs> | undefined;
 
     constructor(
         readonly args: NodeArgs,
@@ -143,7 +144,12 @@ export class Worker {
         return (await resolveOutputs(this.args.admission.since)) === this.runtime.now;
     }
 
-    private async withCertificate(): Promise<NodeArgs> {
+    /** The worker's arguments with its kubelet's serving certificate, which is issued once per `pulumi up`. */
+    private withCertificate(): Promise<NodeArgs> {
+        return (this.certified ??= this.issueCertificate());
+    }
+
+    private async issueCertificate(): Promise<NodeArgs> {
         const { args, identity } = this;
         if (!needsServingCertificate(args)) {
             return args;

@@ -39,12 +39,13 @@ describe("the local Commands of a WorkerPool", () => {
         const { calls, errors, engine } = await up(/^worker-(1-prepare|rollout)$/, config);
 
         assert.deepEqual([errors, calls], ["", ["prepare", "sysctls", "store", ...reconfigure]]);
-        for (const script of ["store", "settle"]) {
-            const [pem = ""] = /-----BEGIN CERT[^']+/.exec(computer.lines(script).join("\n")) ?? [];
-            const certificate = new X509Certificate(pem);
-            assert.equal(certificate.subjectAltName, "DNS:db1, IP Address:172.30.0.101, IP Address:127.0.0.1");
-            assert.ok(certificate.verify(new X509Certificate(ca.certPem).publicKey));
-        }
+        const [stored = "", settled] = ["store", "settle"].map(
+            (script) => /-----BEGIN CERT[^']+/.exec(computer.lines(script).join("\n"))?.[0],
+        );
+        const certificate = new X509Certificate(stored);
+        assert.equal(certificate.subjectAltName, "DNS:db1, IP Address:172.30.0.101, IP Address:127.0.0.1");
+        assert.ok(certificate.verify(new X509Certificate(ca.certPem).publicKey));
+        assert.equal(settled, stored);
         const [token = "none"] =
             /^TOKEN_ID=.*/m.exec(String((await engine.resource("worker-1-admit")).inputs.stdin)) ?? [];
         assert.ok(computer.lines("membership").includes(token));
