@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { hostsOf } from "../support/hosts";
-import { destroy, localVolume, type Mistake, playMistakes, up } from "./support/mistakes";
+import { localVolume } from "../support/simulatedCluster";
+import { destroy, type Mistake, playMistakes, up } from "./support/mistakes";
 
 const names = ["load-balancer", "control-plane-1", "control-plane-2", "control-plane-3", "worker-1"];
 const hosts = hostsOf(names);
@@ -9,6 +10,7 @@ const args = { kubernetesVersion: "1.35.5", deletionProtection: true };
 const upWithPreview = ["up", "--yes"];
 const lostQuorum = /3 of 3 etcd members would lose their disks/;
 
+/** The mistakes whose refusal or remedy depends on the engine. The hermetic tests of the component have the others. */
 const mistakes: readonly Mistake[] = [
     { title: "a destroy, and keeps the servers", command: destroy, refusal: /protected/ },
     {
@@ -66,25 +68,12 @@ const mistakes: readonly Mistake[] = [
         wayOut: (owner) => owner.runs({ hosts, args: { deletionProtection: true } }, [...up, "--expect-no-changes"]),
     },
     {
-        title: "missing entries of two control planes",
-        edit: { hosts: { ...hostsOf(names.slice(0, 2)), "worker-1": hosts["worker-1"] } },
-        refusal: /etcd would shrink from 3 members to 1/,
-    },
-    {
-        title: "an outdated state",
-        given: ({ stack }) => {
-            stack.load("state", "outdated");
-        },
-        refusal: /state: this Pulumi state is outdated/,
-    },
-    {
         title: "a skipped minor after an upgrade with --target",
         given: (owner) =>
             owner.runs({ args: { ...args, kubernetesVersion: "1.36.4" } }, [...up, "--target", "**::server-worker-1"]),
         edit: { args: { ...args, kubernetesVersion: "1.37.1" } },
         refusal: /1\.35\.5 cannot become 1\.37\.1/,
     },
-    { title: "another name", edit: { name: "prod" }, refusal: /clusterName: dev cannot become prod/ },
     {
         title: "a parent without an alias",
         edit: { parent: true },

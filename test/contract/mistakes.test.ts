@@ -1,17 +1,14 @@
 import assert from "node:assert/strict";
 import { hostKeys, hostsOf } from "../support/hosts";
-import { snapshot, snapshotFile } from "../support/snapshot";
-import { destroy, localVolume, type Mistake, type Owner, playMistakes, up } from "./support/mistakes";
+import { destroy, type Mistake, type Owner, playMistakes, up } from "./support/mistakes";
 
 const names = ["load-balancer", "control-plane-1", "control-plane-2", "control-plane-3", "worker-1"];
 const hosts = hostsOf(names);
 const first = { platform: "hosts", hosts, workerNodes: 1, kubernetesVersion: "1.35.5" };
 const noWorkers = { workerNodes: 0, hosts: hostsOf(names.slice(0, 4)) };
 const flag = { apiServerExtraArgs: { "max-requests-inflight": "500" } };
-const restoreFrom = snapshotFile(snapshot());
-const preview = ["preview"];
-const pki = "urn:pulumi:dev::pulumi-kubeadm::kubeadm:index:Cluster$kubeadm:index:Pki";
 
+/** The mistakes whose refusal or remedy depends on the engine. test/mistakes.test.ts has the others. */
 const mistakes: readonly Mistake[] = [
     {
         title: "a destroy",
@@ -50,50 +47,6 @@ const mistakes: readonly Mistake[] = [
         refusal: /add worker to confirmDeletion/,
     },
     {
-        title: "withoutNodes with the last worker",
-        edit: { withoutNodes: ["worker-1"] },
-        refusal: /add worker to confirmDeletion/,
-    },
-    {
-        title: "a smaller etcd, with only one of two members confirmed",
-        edit: {
-            controlPlaneNodes: 1,
-            hosts: { ...hostsOf(names.slice(0, 2)), "worker-1": hosts["worker-1"] },
-            confirmDeletion: ["control-plane-2"],
-        },
-        refusal: /has 1 problem:\s+deletionProtection: etcd would shrink from 3 members to 1 and lose control-plane-3/,
-    },
-    {
-        title: "replacing a node with a local volume",
-        given: simulate("volume", localVolume),
-        edit: { replace: ["worker-1"] },
-        refusal: /worker-1 holds the local volumes of shop\/orders/,
-    },
-    {
-        title: "a confirmation that is left over from an earlier update",
-        given: (owner) => {
-            owner.stack.simulate("volume", localVolume);
-            owner.runs({ replace: ["worker-1"], confirmDeletion: ["worker-1"] });
-        },
-        edit: { hosts: { ...hosts, "worker-1": { address: "10.0.0.9", hostKey: hostKeys[9] } } },
-        refusal: /add worker-1 to confirmDeletion once more/,
-    },
-    {
-        title: "a restore over the live cluster",
-        edit: { restoreFrom },
-        refusal: /the cluster dev is running, and the restore discards its data/,
-        wayOut: (owner) => {
-            owner.stack.simulate("error", "connection refused");
-            assert.match(owner.runs({}, preview), /\(restoreFrom\)/);
-        },
-    },
-    {
-        title: "a restore because the VPN is down",
-        given: simulate("ssh", "ssh: Connection timed out"),
-        edit: { restoreFrom },
-        refusal: /the cluster dev cannot be reached but may be running/,
-    },
-    {
         title: "an edit with an outdated state @ci",
         given: useOutdatedState,
         edit: flag,
@@ -104,28 +57,10 @@ const mistakes: readonly Mistake[] = [
         },
     },
     {
-        title: "a confirmed restore with an outdated state",
-        given: useOutdatedState,
-        edit: { restoreFrom, confirmDeletion: ["dev"] },
-        refusal: /state: this Pulumi state is outdated/,
-    },
-    {
         title: "a destroy with a state from before the protection",
         given: useOutdatedState,
         command: destroy,
         refusal: /last updated from a Pulumi state with serial \(revision number\) 2, but this state has serial 1/,
-    },
-    {
-        title: "the state of an earlier cluster on the same machines",
-        given: simulate("error", "x509: certificate signed by unknown authority"),
-        edit: flag,
-        refusal: /the running cluster has a different CA/,
-    },
-    {
-        title: "a state from before a newer release",
-        given: simulate("record", '{"format":"5","serial":"3"}'),
-        edit: flag,
-        refusal: /a newer pulumi-kubeadm release updated the cluster with state format 5/,
     },
     {
         title: "a skipped minor after an upgrade with --target",
@@ -154,37 +89,6 @@ const mistakes: readonly Mistake[] = [
         edit: { deletionProtection: false },
         command: ["up", "--yes", "--replace", "**::dev-pki-service-account-key"],
         refusal: /the running cluster needs its original service-account-key/,
-    },
-    {
-        title: "a state from which the encryption seed was deleted",
-        given: ({ stack }) => {
-            const seed = `${pki}$random:index/randomPassword:RandomPassword::dev-pki-encryption-seed`;
-            stack.editState("delete", seed, "--force", "--target-dependents");
-        },
-        refusal: /the running cluster needs its original encryption-seed/,
-    },
-    {
-        title: "a wrong host key",
-        given: simulate("ssh", "Host key verification failed."),
-        edit: withNewKeys("worker-1"),
-        refusal: /worker-1 has a new hostKey, but SSH with that key failed \(Host key verification failed/,
-    },
-    {
-        title: "two reinstalled control planes",
-        given: simulate("ssh", "claim:"),
-        edit: withNewKeys("control-plane-1", "control-plane-2"),
-        refusal: /2 of 3 etcd members would lose their disks/,
-    },
-    {
-        title: "two control planes",
-        edit: { controlPlaneNodes: 2 },
-        command: preview,
-        refusal: /controlPlaneNodes: 2 is even, but etcd should have an odd count; use 1, 3, 5/,
-    },
-    {
-        title: "swapped entries of hosts",
-        edit: { hosts: { ...hosts, "worker-1": hosts["control-plane-3"], "control-plane-3": hosts["worker-1"] } },
-        refusal: /worker-1 cannot take over the machine of control-plane-3/,
     },
 ];
 
@@ -221,12 +125,6 @@ describe("the program, when its operator makes mistakes,", () => {
         assert.ok(owner.stack.log().includes("change Command dev-state-record"));
     });
 });
-
-function simulate(file: string, text: string): (owner: Owner) => void {
-    return ({ stack }) => {
-        stack.simulate(file, text);
-    };
-}
 
 function useOutdatedState({ stack }: Owner): void {
     stack.load("state", "outdated");

@@ -10,6 +10,7 @@ import { hostsOf } from "../../support/hosts";
 import { type MockPulumi, mockPulumi, valueOf } from "../../support/mockPulumi";
 import { savedKeys } from "../../support/savedKeys";
 import { stepOf } from "../../support/steps";
+import { WatchedCluster } from "../../support/watchedCluster";
 
 const hostsKey = pulumi.secret(bastionKeyOf("none"));
 const args = { hosts: hostsOf(["load-balancer", "control-plane-1", "worker-1"]), hostsKey };
@@ -17,17 +18,6 @@ const urn = "urn:pulumi:stack::project::pulumi-kubeadm:index:KubeadmCluster::pro
 
 /** The SDK's marker for a value that is unknown in a preview. It is missing from the SDK's types. */
 const { unknown } = pulumi as unknown as { unknown: string };
-
-class Watched extends KubeadmCluster {
-    readonly data = this.getData() as Promise<{ readonly facts: pulumi.Output<unknown> }>;
-    registered: pulumi.Inputs = {};
-
-    /** The SDK calls this once more after `initialize`, without outputs. */
-    protected override registerOutputs(outputs?: pulumi.Inputs): void {
-        this.registered = { ...this.registered, ...outputs };
-        super.registerOutputs(outputs);
-    }
-}
 
 describe("KubeadmCluster", () => {
     it("has the types that the package declares", () => {
@@ -79,7 +69,7 @@ describe("KubeadmCluster", () => {
 
     it("registers the secret output `access` for the CLI, and `apiServer` for the policy pack, but not as fields", async () => {
         await engineWith({});
-        const cluster = new Watched("prod", { ...args, kubernetesVersion: "1.36.1", encryptionKeyVersion: 1 });
+        const cluster = new WatchedCluster("prod", { ...args, kubernetesVersion: "1.36.1", encryptionKeyVersion: 1 });
         await cluster.data;
 
         const { access, apiServer } = cluster.registered;
@@ -95,7 +85,7 @@ describe("KubeadmCluster", () => {
 
     it("omits apiServer while an argument that decides its flags is unknown", async () => {
         await engineWith({}, true);
-        const cluster = new Watched("prod", { ...args, hardened: pulumi.output(unknown as unknown as boolean) });
+        const cluster = new WatchedCluster("prod", { ...args, hardened: pulumi.output(unknown as unknown as boolean) });
         await cluster.data;
 
         assert.ok("access" in cluster.registered && !("apiServer" in cluster.registered));
@@ -117,7 +107,7 @@ describe("KubeadmCluster", () => {
 
     it("reads the previous update's facts from its own outputs", async () => {
         await engineWith({});
-        const facts = await valueOf((await new Watched("prod", args).data).facts);
+        const facts = await valueOf((await new WatchedCluster("prod", args).data).facts);
         const hosts = hostsOf(["load-balancer", "control-plane-1", "worker-1", "worker-2"]);
 
         const engine = await engineWith({ facts });
@@ -127,7 +117,7 @@ describe("KubeadmCluster", () => {
         assert.ok(!options.dependsOn.some((each) => each.endsWith("::prod-init")));
         assert.ok(options.dependsOn.some((each) => each.endsWith("::prod-control-plane-1-membership")));
         await engineWith({ facts });
-        const refused = new Watched("prod", { ...args, podSubnet: "10.11.0.0/16" });
+        const refused = new WatchedCluster("prod", { ...args, podSubnet: "10.11.0.0/16" });
         await assert.rejects(refused.data, /KubeadmCluster prod: .*podSubnet/s);
     });
 
@@ -157,7 +147,7 @@ describe("KubeadmCluster", () => {
         const engine = await engineWith({}, true);
         const address = pulumi.output(unknown);
         const hosts = { ...args.hosts, "worker-1": { address, hostKey: address } };
-        const cluster = new Watched("prod", { ...args, hosts });
+        const cluster = new WatchedCluster("prod", { ...args, hosts });
         await cluster.data;
 
         const names = (await engine.resources()).map(({ name }) => name);

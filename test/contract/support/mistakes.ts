@@ -20,19 +20,6 @@ export interface Mistake {
 export const up = ["up", "--yes", "--skip-preview"];
 export const destroy = ["destroy", "--yes", "--skip-preview"];
 
-/** A bound local volume on worker-1, for the file `volume` of the simulated cluster. */
-export const localVolume = JSON.stringify({
-    claimRef: { namespace: "shop", name: "orders" },
-    hostPath: { path: "/opt/orders" },
-    nodeAffinity: {
-        required: {
-            nodeSelectorTerms: [
-                { matchExpressions: [{ key: "kubernetes.io/hostname", operator: "In", values: ["worker-1"] }] },
-            ],
-        },
-    },
-});
-
 /** A stack with its current configuration. */
 export class Owner {
     constructor(

@@ -5,7 +5,7 @@ import type * as pulumi from "@pulumi/pulumi";
 // The SDK's main module takes three times as long to load, and the engine starts this program for every command.
 import { main } from "@pulumi/pulumi/provider/server";
 import { anyVpc, awsResults } from "../../support/awsOutputs";
-import { runOnSimulatedCluster } from "./simulatedCluster";
+import { runOnSimulatedCluster } from "../../support/simulatedCluster";
 
 /** Holds the stand-in's log and its control files, such as `image` and `kill`. */
 const folder = process.env.AWS_STAND_IN ?? "";

@@ -1,6 +1,7 @@
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
+import { createSimulatedCluster } from "../../support/simulatedCluster";
 
 const project = join(__dirname, "../../..");
 
@@ -14,7 +15,7 @@ export function makeStandIns(folder: string, plugins: readonly string[]): void {
         platform: "node",
         packages: "external",
     });
-    cpSync(join(__dirname, "kubectl.sh"), join(folder, "cluster", "kubectl"));
+    createSimulatedCluster(join(folder, "cluster"));
     for (const plugin of plugins) {
         const command = `cd '${project}' && NODE_PATH=node_modules exec node '${standIn}' ${plugin} "$@"`;
         writeFileSync(join(folder, "bin", `pulumi-resource-${plugin}`), `#!/bin/sh\n${command}\n`, { mode: 0o755 });

@@ -1,11 +1,29 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 
+/** A bound local volume on worker-1, for the file `volume` of the simulated cluster. */
+export const localVolume = JSON.stringify({
+    claimRef: { namespace: "shop", name: "orders" },
+    hostPath: { path: "/opt/orders" },
+    nodeAffinity: {
+        required: {
+            nodeSelectorTerms: [
+                { matchExpressions: [{ key: "kubernetes.io/hostname", operator: "In", values: ["worker-1"] }] },
+            ],
+        },
+    },
+});
+
+/** Creates the folder of a simulated cluster that has no objects yet. */
+export function createSimulatedCluster(folder: string): void {
+    cpSync(join(__dirname, "simulated-kubectl.sh"), join(folder, "kubectl"));
+}
+
 /**
  * Takes the script that a local command would send over SSH, and runs it locally against the files of a folder; see
- * kubectl.sh. If the folder has a file `ssh`, every query returns that file's content instead.
+ * simulated-kubectl.sh. If the folder has a file `ssh`, every query returns that file's content instead.
  */
 export function runOnSimulatedCluster(folder: string, stdin: unknown, action?: string): string {
     const fixed = join(folder, "ssh");

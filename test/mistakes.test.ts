@@ -1,0 +1,159 @@
+import assert from "node:assert/strict";
+import * as pulumi from "@pulumi/pulumi";
+import { stateFormat } from "../components/changes/clusterFacts";
+import program from "../index";
+import { bastionKeyOf } from "./support/awsOutputs";
+import { hostKeys, hostsOf } from "./support/hosts";
+import { type Mistake, type Program, refusesAll, simulate, useOutdatedState } from "./support/mockStack";
+import { programLog } from "./support/programLog";
+import { localVolume } from "./support/simulatedCluster";
+import { snapshot, snapshotFile } from "./support/snapshot";
+
+const names = ["load-balancer", "control-plane-1", "control-plane-2", "control-plane-3", "worker-1"];
+const hosts = hostsOf(names);
+const settings = { platform: "hosts", hosts, hostsKey: bastionKeyOf("none"), workerNodes: 1 };
+const noWorkers = { workerNodes: 0, hosts: hostsOf(names.slice(0, 4)) };
+const flag = { apiServerExtraArgs: { "max-requests-inflight": "500" } };
+const restoreFrom = snapshotFile(snapshot());
+
+const mistakes: readonly Mistake[] = [
+    {
+        title: "a merge that drops all workers",
+        edit: noWorkers,
+        refusal: /the pool worker would lose all of its nodes.* add worker to confirmDeletion/,
+        wayOut: (stack) => stack.up({ confirmDeletion: ["worker"] }),
+    },
+    {
+        title: "a merge that drops the workers and the protection",
+        edit: { ...noWorkers, deletionProtection: undefined },
+        refusal: /add worker to confirmDeletion/,
+    },
+    {
+        title: "withoutNodes with the last worker",
+        edit: { withoutNodes: ["worker-1"] },
+        refusal: /add worker to confirmDeletion/,
+    },
+    {
+        title: "a smaller etcd, with only one of two members confirmed",
+        edit: {
+            controlPlaneNodes: 1,
+            hosts: { ...hostsOf(names.slice(0, 2)), "worker-1": hosts["worker-1"] },
+            confirmDeletion: ["control-plane-2"],
+        },
+        refusal: /has 1 problem:\s+deletionProtection: etcd would shrink from 3 members to 1 and lose control-plane-3/,
+    },
+    {
+        title: "replacing a node with a local volume",
+        given: simulate("volume", localVolume),
+        edit: { replace: ["worker-1"] },
+        refusal: /worker-1 holds the local volumes of shop\/orders/,
+    },
+    {
+        title: "a confirmation that is left over from an earlier update",
+        given: (stack) => {
+            stack.simulate("volume", localVolume);
+            return stack.up({ replace: ["worker-1"], confirmDeletion: ["worker-1"] });
+        },
+        edit: { hosts: { ...hosts, "worker-1": { address: "10.0.0.9", hostKey: hostKeys[9] } } },
+        refusal: /add worker-1 to confirmDeletion once more/,
+    },
+    {
+        title: "a restore over the live cluster",
+        edit: { restoreFrom },
+        refusal: /the cluster stack is running, and the restore discards its data/,
+        wayOut: async (stack) => {
+            stack.simulate("error", "connection refused");
+            const log = await programLog("preview", () => stack.up());
+            assert.match(JSON.stringify(log), /\(restoreFrom\)/);
+        },
+    },
+    {
+        title: "a restore because the VPN is down",
+        given: simulate("ssh", "ssh: Connection timed out"),
+        edit: { restoreFrom },
+        refusal: /the cluster stack cannot be reached but may be running/,
+    },
+    {
+        title: "an edit with an outdated state",
+        given: useOutdatedState,
+        edit: flag,
+        refusal: /state: this Pulumi state is outdated: its serial .* is 1, but the cluster has recorded serial 2/,
+        wayOut: (stack) => {
+            stack.simulate("record", undefined);
+            return stack.up();
+        },
+    },
+    {
+        title: "a confirmed restore with an outdated state",
+        given: useOutdatedState,
+        edit: { restoreFrom, confirmDeletion: ["stack"] },
+        refusal: /state: this Pulumi state is outdated/,
+    },
+    {
+        title: "the state of an earlier cluster on the same machines",
+        given: simulate("error", "x509: certificate signed by unknown authority"),
+        edit: flag,
+        refusal: /the running cluster has a different CA/,
+    },
+    {
+        title: "a state from before a newer release",
+        given: simulate("record", JSON.stringify({ format: String(stateFormat + 1), serial: "3" })),
+        edit: flag,
+        refusal: new RegExp(`a newer pulumi-kubeadm release .* with state format ${stateFormat + 1}`),
+    },
+    {
+        title: "a state from which the encryption seed was deleted",
+        given: (stack) => {
+            const kept = Object.entries(stack.state.resources).filter(([urn]) => !urn.endsWith("-encryption-seed"));
+            stack.state = { ...stack.state, resources: Object.fromEntries(kept) };
+        },
+        refusal: /the running cluster needs its original encryption-seed/,
+    },
+    {
+        title: "a wrong host key",
+        given: simulate("ssh", "Host key verification failed."),
+        edit: withNewKeys("worker-1"),
+        refusal: /worker-1 has a new hostKey, but SSH with that key failed \(Host key verification failed/,
+    },
+    {
+        title: "two reinstalled control planes",
+        given: simulate("ssh", "claim:"),
+        edit: withNewKeys("control-plane-1", "control-plane-2"),
+        refusal: /2 of 3 etcd members would lose their disks/,
+    },
+    {
+        title: "two control planes",
+        edit: { controlPlaneNodes: 2 },
+        refusal: /controlPlaneNodes: 2 is even/,
+    },
+    {
+        title: "swapped entries of hosts",
+        edit: { hosts: { ...hosts, "worker-1": hosts["control-plane-3"], "control-plane-3": hosts["worker-1"] } },
+        refusal: /worker-1 cannot take over the machine of control-plane-3/,
+    },
+];
+
+const configuredProgram: Program = (values) => {
+    const entries = Object.entries(values).map(([key, value]): [string, string] => [
+        `project:${key}`,
+        typeof value === "string" ? value : JSON.stringify(value),
+    ]);
+    pulumi.runtime.setAllConfig(Object.fromEntries(entries), ["project:hostsKey"]);
+    return program();
+};
+
+describe("the program, when its operator makes mistakes,", () => {
+    const { stackTraceLimit } = Error;
+
+    after(() => {
+        pulumi.runtime.setAllConfig({});
+        Error.stackTraceLimit = stackTraceLimit;
+    });
+
+    refusesAll(configuredProgram, settings, mistakes);
+});
+
+function withNewKeys(...machines: readonly string[]): { readonly hosts: unknown } {
+    const changed = machines.map((name, index) => [name, { ...hosts[name], hostKey: hostKeys[8 + index] }] as const);
+    return { hosts: { ...hosts, ...Object.fromEntries(changed) } };
+}

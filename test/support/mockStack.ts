@@ -1,0 +1,181 @@
+import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import * as pulumi from "@pulumi/pulumi";
+import type { Resources } from "../../components/changes/lastOutputs";
+import { componentType } from "../../components/kubeadmCluster/findInState";
+import { awsOutputs } from "./awsOutputs";
+import { type MockPulumi, mockPulumi, type RegisteredResource, valueOf } from "./mockPulumi";
+import { createSimulatedCluster, runOnSimulatedCluster } from "./simulatedCluster";
+
+type Values = Readonly<Record<string, unknown>>;
+
+/** Declares a cluster from its settings. Returns the outputs of the stack, or of the stack's KubeadmCluster. */
+export type Program = (settings: Values) => Promise<Values>;
+
+/** What an update leaves for the next one. */
+export interface State {
+    readonly outputs: Values;
+    readonly resources: Resources;
+}
+
+/**
+ * A stack under mocks whose updates read the state of the one before, and query a simulated cluster. There is no
+ * engine, so nothing is compared, replaced or deleted.
+ */
+export class MockStack {
+    state: State = { outputs: {}, resources: {} };
+    private readonly cluster = mkdtempSync(join(tmpdir(), "mock-stack-"));
+
+    constructor(
+        private readonly program: Program,
+        private settings: Values,
+    ) {
+        createSimulatedCluster(this.cluster);
+    }
+
+    /** A stack with the same state and settings, on a cluster of its own with the same record of that state. */
+    copy(): MockStack {
+        const copy = new MockStack(this.program, this.settings);
+        copy.state = this.state;
+        copy.simulate("record", readFileSync(join(this.cluster, "record"), "utf8"));
+        return copy;
+    }
+
+    /** Writes or removes a file of the simulated cluster; see simulatedCluster.ts. */
+    simulate(file: string, text: string | undefined): void {
+        rmSync(join(this.cluster, file), { force: true });
+        if (text !== undefined) {
+            writeFileSync(join(this.cluster, file), text);
+        }
+    }
+
+    /** Edits the settings and runs an update, which must succeed. Undefined removes a key. */
+    async up(edit: Values = {}): Promise<void> {
+        const saved = new Map<string, Values>();
+        const engine = await this.engine(saved);
+        const outputs = await valueOf(pulumi.output(await this.run(edit)));
+        const registered = await engine.resources();
+        const resources = registered.map((resource) => {
+            const { type, name } = resource;
+            const urn = `urn:pulumi:stack::project::${qualifiedType(resource, registered)}::${name}`;
+            return [urn, { outputs: type === componentType ? outputs : (saved.get(`${type} ${name}`) ?? {}) }] as const;
+        });
+        const isComponent = registered.some(({ type }) => type === componentType);
+        this.state = { outputs: isComponent ? {} : outputs, resources: Object.fromEntries(resources) };
+    }
+
+    /** Asserts that the program refuses an edit before it registers any part of the cluster. */
+    async refuses(edit: Values, refusal: RegExp): Promise<void> {
+        const engine = await this.engine(new Map());
+
+        await assert.rejects(this.run(edit), refusal);
+
+        const registered = (await engine.resources()).filter(({ type }) => type !== componentType);
+        assert.deepEqual(
+            registered.map(({ name }) => name),
+            [],
+        );
+    }
+
+    remove(): void {
+        rmSync(this.cluster, { recursive: true });
+    }
+
+    private run(edit: Values): Promise<Values> {
+        const entries = Object.entries({ ...this.settings, ...edit });
+        this.settings = Object.fromEntries(entries.filter(([, value]) => value !== undefined));
+        return this.program(this.settings);
+    }
+
+    /** Mocks the engine. It puts the outputs of each resource into `saved`, by type and name. */
+    private engine(saved: Map<string, Values>): Promise<MockPulumi> {
+        return mockPulumi({
+            outputs: (resource) => {
+                const { type, name, inputs } = resource as { type: string; name: string; inputs: Values };
+                const id = type === "random:index/randomId:RandomId" ? { hex: "0123456789abcdef" } : {};
+                const outputs = { ...awsOutputs(resource), ...id };
+                saved.set(`${type} ${name}`, { ...inputs, ...outputs });
+                if (name.endsWith("-state-record")) {
+                    // By its last step, an update has brought the API back. The script would wait for that.
+                    this.simulate("error", undefined);
+                    runOnSimulatedCluster(this.cluster, inputs["stdin"], "update");
+                }
+                return outputs;
+            },
+            results: ({ token, inputs }) => {
+                switch (token) {
+                    case "pulumi:pulumi:readStackOutputs":
+                        return { outputs: this.state.outputs };
+                    case "pulumi:pulumi:readStackResourceOutputs":
+                        return { outputs: this.state.resources };
+                    default:
+                        assert.equal(token, "command:local:run");
+                        return { stdout: runOnSimulatedCluster(this.cluster, (inputs as Values)["stdin"]) };
+                }
+            },
+        });
+    }
+}
+
+/** The types of a resource and of all its ancestors, as in the engine's URNs. Those of mocks have only the parent's. */
+function qualifiedType({ type, parent }: RegisteredResource, all: readonly RegisteredResource[]): string {
+    const above = all.find(({ urn }) => urn === parent);
+    return above === undefined ? type : `${qualifiedType(above, all)}$${type}`;
+}
+
+/** Something that an operator does by mistake. */
+export interface Mistake {
+    readonly title: string;
+    /** Sets up the situation before the mistake. `outdated` is the state from before the last update. */
+    readonly given?: (stack: MockStack, outdated: State) => unknown;
+    readonly edit?: Values;
+    readonly refusal: RegExp;
+    /** Checks that the documented remedy works. */
+    readonly wayOut?: (stack: MockStack) => Promise<unknown>;
+}
+
+/** Declares a test for each mistake, on a cluster that was created with `settings` and then protected. */
+export function refusesAll(program: Program, settings: Values, mistakes: readonly Mistake[]): void {
+    let original: MockStack;
+    let outdated: State;
+
+    before(async () => {
+        original = new MockStack(program, settings);
+        await original.up();
+        outdated = original.state;
+        await original.up({ deletionProtection: true });
+    });
+
+    after(() => {
+        original.remove();
+    });
+
+    for (const { title, given, edit = {}, refusal, wayOut } of mistakes) {
+        it(`refuses ${title}`, async () => {
+            const stack = original.copy();
+            try {
+                await given?.(stack, outdated);
+
+                await stack.refuses(edit, refusal);
+
+                await wayOut?.(stack);
+            } finally {
+                stack.remove();
+            }
+        });
+    }
+}
+
+/** For `given`: writes a file of the simulated cluster. */
+export function simulate(file: string, text: string): (stack: MockStack) => void {
+    return (stack) => {
+        stack.simulate(file, text);
+    };
+}
+
+/** For `given`: the operator has an old copy of the state. */
+export function useOutdatedState(stack: MockStack, outdated: State): void {
+    stack.state = outdated;
+}
