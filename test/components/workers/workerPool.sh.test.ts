@@ -72,6 +72,29 @@ describe("the local Commands of a WorkerPool", () => {
         assert.ok(computer.lines("membership").includes("LABELS=('disk=ssd')"));
     });
 
+    it("apply a kubelet setting to a running worker, and only once", async () => {
+        const config = { kubelet: { maxPods: 57 } };
+        await up(/^worker-rollout$/, {}, running);
+
+        const changed = await up(/^worker-rollout$/, config, running);
+        const again = await up(/^worker-rollout$/, config, running);
+
+        assert.deepEqual([changed.errors, changed.calls], ["", ["prepare", "store", ...reconfigure]]);
+        assert.match(computer.lines("settle").join("\n"), /maxPods: 57/);
+        assert.deepEqual([again.errors, again.calls], ["", []]);
+    });
+
+    it("upgrade a running worker", async () => {
+        await up(/^worker-rollout$/, { kubernetesVersion: "1.36.4" }, running);
+
+        const { errors, calls } = await up(/^worker-rollout$/, { kubernetesVersion: "1.37.1" }, running);
+
+        assert.deepEqual([errors, calls], ["", ["prepare", "store", ...reconfigure]]);
+        for (const script of ["drain", "settle"]) {
+            assert.ok(computer.lines(script).includes("KUBERNETES_VERSION='1.37.1'"), script);
+        }
+    });
+
     it("configure the other workers when a join was skipped, and then fail", async () => {
         const { errors } = await up(/^worker-rollout$/, { workerNodes: 2 }, {}, "worker-1-join");
 
@@ -98,6 +121,6 @@ describe("the local Commands of a WorkerPool", () => {
             return resource.name === skipped ? {} : clusterOutputs(resource);
         });
         await engine.resources();
-        return { engine, errors, calls: computer.lines("calls") };
+        return { engine, errors, calls: computer.lines("calls").filter(Boolean) };
     }
 });
