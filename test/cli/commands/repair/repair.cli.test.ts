@@ -1,5 +1,12 @@
 import assert from "node:assert/strict";
-import { checkoutWithCluster, exportedProgram, outputsWithAccess } from "../../../support/clusterStack";
+import {
+    checkoutWithCluster,
+    exportedComponent,
+    exportedProgram,
+    exportedState,
+    inShop,
+    outputsWithAccess,
+} from "../../../support/clusterStack";
 import type { ScriptFolder } from "../../../support/scriptFolder";
 
 /** Only worker-1 responds, with a stopped kubelet. Repairs are recorded and fail, which skips the wait for recovery. */
@@ -52,5 +59,76 @@ describe("pulumi-kubeadm repair", () => {
                 [],
             );
         });
+    }
+});
+
+describe("pulumi-kubeadm repair of a file that a step writes", () => {
+    const component = exportedComponent("shop", outputsWithAccess());
+    const commandNamed = (name: string) => ({
+        urn: `urn:pulumi:prod::shop::${component.type}$kubeadm:index:Node$command:local:Command::${name}`,
+        type: "command:local:Command",
+        parent: component.urn,
+    });
+    const [prepare, other] = [commandNamed("worker-1-prepare"), commandNamed("worker-2-prepare")];
+    const plan = { resourcePlans: {} };
+    let checkout: ScriptFolder;
+
+    beforeEach(() => {
+        checkout = checkoutWithCluster({});
+        checkout.write("state", exportedState(component, prepare));
+        checkout.stub(
+            "ssh",
+            String.raw`[[ $* == *worker-1* ]] || exit 255; printf 'record\t4\nfile\tchanged\t/etc/containerd/config.toml\nend\n'`,
+        );
+        // The update fails, which skips the wait for recovery.
+        checkout.stub(
+            "pulumi",
+            'case " $* " in *" export "*) cat "$FOLDER/state" ;; *" preview "*) cat "$FOLDER/preview" ;; *) exit 1 ;; esac',
+        );
+    });
+
+    afterEach(() => {
+        checkout.remove();
+    });
+
+    it("replaces that step alone", () => {
+        const { updates } = repair({ steps: [{ op: "same", urn: prepare.urn }] }, plan);
+
+        assert.deepEqual(
+            updates.map((call) => call.match(/--replace \S+/g)),
+            [[`--replace ${prepare.urn}`]],
+        );
+    });
+
+    for (const [title, printed, message] of [
+        [
+            "the stack has another pending change",
+            [{ steps: [{ op: "create", urn: other.urn }] }, plan],
+            /pending changes to worker-2-prepare/,
+        ],
+        [
+            "the preview fails",
+            [{ diagnostics: [{ severity: "error", message: "podSubnet cannot change" }] }],
+            /podSubnet cannot change/,
+        ],
+    ] as const) {
+        it(`runs no update if ${title}`, () => {
+            const { status, output, updates } = repair(...printed);
+
+            assert.deepEqual(updates, []);
+            assert.match(output, message);
+            assert.notEqual(status, 0);
+        });
+    }
+
+    /** Repairs the cluster, while `pulumi preview` prints these documents. */
+    function repair(...printed: readonly object[]) {
+        checkout.write("preview", printed.map((document) => `${JSON.stringify(document, undefined, 2)}\n`).join(""));
+        const { status, stdout, stderr } = checkout.bash(`${inShop} repair --yes`);
+        return {
+            status,
+            output: stdout + stderr,
+            updates: checkout.calls("pulumi ").filter((call) => / up /.test(call)),
+        };
     }
 });
