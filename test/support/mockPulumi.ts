@@ -13,6 +13,8 @@ export interface RegisteredResource {
     readonly inputs: Readonly<Record<string, unknown>>;
     /** Whether the input at a dotted path (`connection.privateKey`) is a secret, or is inside one. */
     isSecret(path: string): boolean;
+    /** Whether the resource itself has the option `protect`, so that Pulumi refuses to delete or replace it. */
+    readonly isProtected: boolean;
     readonly options: {
         /** URNs. A component in `dependsOn` shows as its children. */
         readonly dependsOn: readonly string[];
@@ -98,6 +100,7 @@ interface RegisterRequest {
     getParent(): string;
     getObject(): { toJavaScript(): Record<string, unknown> } | undefined;
     getDependenciesList(): string[];
+    getProtect(): boolean;
     getDeletedwith(): string;
     getDeletebeforereplace(): boolean;
     getAdditionalsecretoutputsList(): string[];
@@ -139,6 +142,7 @@ function describe(request: RegisterRequest, urn: string): RegisteredResource {
         parent: request.getParent(),
         inputs: withScript(opened),
         isSecret: (path) => isSecretAt(inputs, path.split(".")),
+        isProtected: request.getProtect(),
         options: {
             dependsOn: request.getDependenciesList(),
             deletedWith: request.getDeletedwith(),
