@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
 import { createPlatform } from "../../../../components/platforms/platforms";
-import type { Platform } from "../../../../components/platforms/platform";
+import type { MachineRecords, Platform } from "../../../../components/platforms/platform";
 import { neverRestored } from "../../../../components/changes/restores";
 import { bastionKeyOf } from "../../../support/awsOutputs";
 import { clusterOutputs } from "../../../support/clusterOutputs";
@@ -118,6 +118,20 @@ describe("an existing machine", () => {
         assert.notEqual(claims.length, 0);
         assert.ok(claims.every(({ options }) => options.dependsOn.some((urn) => urn.endsWith("::stack-data"))));
     });
+
+    for (const [exists, title] of [
+        [true, "waits for the admin machine in a running cluster, whose drains run there"],
+        [false, "is claimed in parallel with the admin machine in a new cluster"],
+    ] as const) {
+        it(title, async () => {
+            const { engine } = await machines({}, { exists });
+
+            const { urn } = await claimOf(engine, "load-balancer");
+            for (const node of ["control-plane-1", "worker-1"]) {
+                assert.equal((await claimOf(engine, node)).options.dependsOn.includes(urn), exists, node);
+            }
+        });
+    }
 });
 
 describe("the API endpoint on platform hosts", () => {
@@ -174,11 +188,11 @@ async function claimOf(engine: MockPulumi, machine: string): Promise<RegisteredR
 
 async function machines(
     given: Record<string, unknown>,
-    { generations = {}, origin = "" }: { generations?: Record<string, number>; origin?: string } = {},
+    { origin = "", ...known }: Partial<MachineRecords> & { origin?: string } = {},
 ): Promise<{ engine: MockPulumi; platform: Platform }> {
     const engine = await mockPulumi({ outputs: clusterOutputs });
     const small = { platform: "hosts", controlPlaneNodes: 1, workerNodes: 1, hostsKey, hosts: hostsOf(names) };
-    const records = { hosts: {}, generations, restore: { ...neverRestored, origin } };
+    const records = { hosts: {}, generations: {}, restore: { ...neverRestored, origin }, ...known };
     const platform = await createPlatform(configOf({ ...small, ...given }), records, newData());
     await engine.resources();
     return { engine, platform };
