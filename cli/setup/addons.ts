@@ -2,51 +2,41 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type AddonSoftware, addonSoftware } from "../../base/addonSoftware";
 import { ciliumDownloads, knownCharts } from "../../base/cilium";
-import { type Architecture, type Download, parseDownloads } from "../../base/software";
-import { checksumFile, readChecksums } from "../../components/mirror/checksums";
+import { type Architecture, parseDownloads } from "../../base/software";
 import { addonDownloads, addonImages, addonKeys } from "../../config/addons";
 import { rawValue, readKeys } from "../../config/readKeys";
-import { cacheFolder, readIfPresent } from "../stack/files";
 import type { StackSummary } from "../stack/summary";
+import { checksumsIn, imagePath, localMirror } from "./mirrorFolder";
 import type { ScriptCall } from "./script";
+import { noSoftware, type Software } from "./softwareList";
 import type { Source } from "./source";
 import { downloadTarget } from "./system";
 
-/** Which scripts to run to download or build the stack's addons, and any problems that block the setup. */
+/** What to download or build for the stack's addons, and any problems that block the setup. */
 export interface AddonSetup {
-    /** The scripts to run. Empty if there is nothing to download or build. */
-    readonly calls: readonly ScriptCall[];
+    /** Empty in offline mode. */
+    readonly downloads: Software;
+    /** Empty in online mode. */
+    readonly builds: readonly ScriptCall[];
     readonly problems: readonly string[];
 }
 
-interface Needs {
-    readonly files: readonly Download<string>[];
-    readonly images: readonly string[];
-}
-
-/** Returns the script invocation that would download or build the stack's addons. */
 export function addonSetup({ mode }: Source, summary: StackSummary): AddonSetup {
     const { architecture } = downloadTarget();
-    if (mode === "offline") {
-        return offlineSetup(needsOf(summary, architecture));
-    }
-    const list = addonList(summary, architecture);
-    const call = { path: "scripts/download-mirror.sh", args: ["--addons"], env: { PULUMI_KUBEADM_SOFTWARE: list } };
-    return { calls: list === "" ? [] : [call], problems: [] };
+    return mode === "offline"
+        ? offlineSetup(needsOf(summary, architecture))
+        : { downloads: softwareOfAddons(summary, architecture), builds: [], problems: [] };
 }
 
-/** The files and images of the stack's addons, and Cilium's chart, in the format of `softwareList`. */
-export function addonList(summary: StackSummary, architecture: Architecture): string {
+/** The files and images of the stack's addons, and Cilium's chart. */
+export function softwareOfAddons(summary: StackSummary, architecture: Architecture): Software {
     const { files, images } = needsOf(summary, architecture);
-    const allFiles = [...files, ...parseDownloads(ciliumDownloadsOf(summary), [architecture])];
-    return [
-        ...new Set(allFiles.map(({ name, path, sha256 = "-" }) => `${name} ${path} ${sha256} -`)),
-        ...images.map((image) => `image ${image}`),
-    ].join("\n");
+    const all = [...files, ...parseDownloads(ciliumDownloadsOf(summary), [architecture])];
+    return { files: [...new Map(all.map((file) => [`${file.path} ${file.sha256 ?? ""}`, file])).values()], images };
 }
 
 /** The files and images that the addons need. Ignores invalid config values, since config validation reports them. */
-function needsOf({ values }: StackSummary, architecture: Architecture): Needs {
+function needsOf({ values }: StackSummary, architecture: Architecture): Software {
     const { given } = readKeys(Object.fromEntries(addonKeys.map((key) => [key, rawValue(values[key])])));
     return { files: parseDownloads(addonDownloads(given), [architecture]), images: addonImages(given) };
 }
@@ -58,9 +48,9 @@ function ciliumDownloadsOf({ values }: StackSummary): string[] {
     return given.cni === "cilium" ? charts.flatMap((chart) => ciliumDownloads(chart)) : [];
 }
 
-function offlineSetup({ files, images }: Needs): AddonSetup {
-    const mirror = join(cacheFolder(), "mirror");
-    const sums = readChecksums(readIfPresent(join(mirror, checksumFile)));
+function offlineSetup({ files, images }: Software): AddonSetup {
+    const mirror = localMirror();
+    const sums = checksumsIn(mirror);
     const needs = [
         ...files.map(({ name, path, sha256 = "-" }) => ({
             title: `https://${path}${sums.has(path) ? ` with sha256 ${sha256}` : ""}`,
@@ -73,7 +63,7 @@ function offlineSetup({ files, images }: Needs): AddonSetup {
         ...images.map((image) => ({
             title: `the image ${image}`,
             build: buildOf((addon) => addon.images.includes(image)),
-            isPresent: existsSync(join(mirror, "images", `${image}.tar`)),
+            isPresent: existsSync(join(mirror, imagePath(image))),
         })),
     ];
     const args = [...new Set(needs.flatMap(({ build }) => build ?? []))];
@@ -82,7 +72,8 @@ function offlineSetup({ files, images }: Needs): AddonSetup {
         `the local mirror lacks ${missing.join(", ")}, which cannot be built offline; either run once with --online, ` +
         `or supply the files yourself: set "file" instead of "url" for each chart or manifest and save each image as ${mirror}/images/IMAGE.tar`;
     return {
-        calls: args.length === 0 ? [] : [{ path: "offline/build-addon.sh", args }],
+        downloads: noSoftware,
+        builds: args.length === 0 ? [] : [{ path: "offline/build-addon.sh", args }],
         problems: missing.length === 0 ? [] : [problem],
     };
 }

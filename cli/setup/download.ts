@@ -1,19 +1,13 @@
-/* Downloads files with curl and unpacks them with tar. Use only options that also work on macOS. */
-import { createHash } from "node:crypto";
-import { createReadStream, existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
+/* Downloads software with progress and advice, and unpacks it with tar. Use only options that also work on macOS. */
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { pipeline } from "node:stream/promises";
-import { execa } from "execa";
+import { fetchFile, fetchText } from "../../components/mirror/http";
+import { messageOf } from "../../config/values/readers";
 import { variable } from "../stack/files";
 import { capture } from "../stack/process";
+import { hasChecksum } from "./mirrorFolder";
 import { reportProgress } from "./progress";
 import { isLinux } from "./system";
-
-// Gives up on a site that sends almost nothing for 20 s.
-const curlFlags = [
-    ...["--fail", "--show-error", "--location", "--retry", "3", "--connect-timeout", "10"],
-    ...["--speed-limit", "1000", "--speed-time", "20"],
-];
 
 /** Turns HOST/PATH into a download URL: $BASE_URL/HOST/PATH if a mirror is set, otherwise https://HOST/PATH. */
 export function urlOf(path: string): string {
@@ -22,47 +16,39 @@ export function urlOf(path: string): string {
 
 /** Downloads a small text file. */
 export async function downloadText(url: string): Promise<string> {
-    const { exitCode, stdout, stderr } = await capture("curl", [...curlFlags, "--silent", url]);
-    if (exitCode !== 0) {
-        throw downloadError(url, stderr.trim().split("\n").at(-1) ?? "");
+    try {
+        return await fetchText(url);
+    } catch (error) {
+        throw downloadError(url, error, retryAdvice());
     }
-    return stdout;
 }
 
-/** Downloads a file, and reports the progress under the name `task`. */
-export async function downloadFile(task: string, url: string, file: string): Promise<void> {
+/** Downloads a file, and reports the progress under the name `task`. An error ends with `advice`. */
+export async function downloadFile(task: string, url: string, file: string, advice = retryAdvice()): Promise<void> {
     const activity = `downloading ${basename(url)}`;
     reportProgress(task, "by-time", activity);
-    const curl = execa("curl", [...curlFlags, "--progress-bar", "--output", file, url], { reject: false });
-    curl.stderr.on("data", (chunk: Buffer) => {
-        const percent = percentOfBar(chunk.toString());
-        if (percent !== undefined) {
+    try {
+        await fetchFile(url, file, (percent) => {
             reportProgress(task, percent, `${activity} (${percent}%)`);
-        }
-    });
-    const { failed, code, stderr } = await curl;
-    if (failed) {
-        const reason = code === "ENOENT" ? "curl is not on PATH" : stderr.match(/curl:.*/g)?.at(-1);
-        throw downloadError(url, reason ?? "curl failed");
+        });
+    } catch (error) {
+        throw downloadError(url, error, advice);
     }
     reportProgress(task, 100);
 }
 
-/** Extracts the latest percentage from a chunk of curl's progress bar output. */
-export function percentOfBar(text: string): number | undefined {
-    const digits = [...text.matchAll(/(\d+)[.,]\d%/g)].at(-1)?.[1];
-    return digits === undefined ? undefined : Number(digits);
-}
-
 /** Throws unless the file that came from this URL has the published checksum. */
 export async function verifyChecksum(url: string, file: string, sha256: string | undefined): Promise<void> {
-    const hash = createHash("sha256");
-    await pipeline(createReadStream(file), hash);
-    if (hash.digest("hex") !== sha256) {
+    if (!(await hasChecksum(file, sha256))) {
         throw new Error(
-            `${url} does not match its published checksum, so the download was rejected: the file was changed in transit or on the server; run the same command again${offlineAdvice()}`,
+            `${withoutLogin(url)} does not match its published checksum, so the download was rejected: the file was changed in transit or on the server; ${retryAdvice()}`,
         );
     }
+}
+
+/** A URL for messages, without a user and password. */
+export function withoutLogin(url: string): string {
+    return url.replace(/^(\w+:\/\/)[^/]*@/, "$1");
 }
 
 /** Extracts a .tar.gz, or the named members of it, into the archive's folder. */
@@ -115,10 +101,10 @@ function isAbandoned(name: string): boolean {
     }
 }
 
-function downloadError(url: string, reason: string): Error {
-    return new Error(`${url} could not be downloaded (${reason}); run the same command again${offlineAdvice()}`);
+function downloadError(url: string, error: unknown, advice: string): Error {
+    return new Error(`${withoutLogin(url)} could not be downloaded (${messageOf(error)}); ${advice}`);
 }
 
-function offlineAdvice(): string {
-    return isLinux() ? ", or use --offline to build from source instead" : "";
+function retryAdvice(): string {
+    return `run the same command again${isLinux() ? ", or use --offline to build from source instead" : ""}`;
 }

@@ -1,12 +1,13 @@
 import { messageOf } from "../../config/values/readers";
 import { isOnPath } from "../stack/pulumiHome";
 import type { StackSummary } from "../stack/summary";
-import { addonSetup } from "./addons";
+import { type AddonSetup, addonSetup } from "./addons";
 import { ensureDocker } from "./docker";
+import { downloadAddons, downloadKubernetes, planAddons, planKubernetes } from "./downloadMirror";
 import { planScript, runScript, type ScriptCall, type ScriptPlan } from "./script";
-import { softwareList, versionOrDefault } from "./softwareList";
+import { noSoftware, versionOrDefault } from "./softwareList";
 import type { Source } from "./source";
-import { downloadTarget, isLinux, needsLocalMachines, requireLocalSupport } from "./system";
+import { isLinux, needsLocalMachines, requireLocalSupport } from "./system";
 
 const machineImage = { path: "scripts/machine-image.sh" };
 
@@ -22,12 +23,12 @@ export async function preparePlatform(source: Source, summary: StackSummary): Pr
         await runScript({ path: "scripts/install-packages.sh", args: ["openssh-client"] });
     }
     if (needsLocalMachines(summary)) {
-        const { calls, problems } = addonSetup(source, summary);
-        if (problems.length > 0) {
-            throw new Error(problems.join("\n"));
+        const addons = addonSetup(source, summary);
+        if (addons.problems.length > 0) {
+            throw new Error(addons.problems.join("\n"));
         }
         await ensureDocker();
-        await prepareMachines(source, [summary.kubernetesVersion], calls);
+        await prepareMachines(source, [summary.kubernetesVersion], addons);
     }
 }
 
@@ -38,12 +39,16 @@ export async function preparePlatform(source: Source, summary: StackSummary): Pr
 export async function prepareMachines(
     source: Source,
     versions: readonly string[],
-    addons: readonly ScriptCall[] = [],
+    addons: AddonSetup = { downloads: noSoftware, builds: [], problems: [] },
 ): Promise<void> {
     requireLocalSupport();
-    for (const call of [...versions.map((version) => fillMirror(source, version)), ...addons]) {
-        await runScript(call);
+    for (const version of versions.map(versionOrDefault)) {
+        await (source.mode === "offline" ? runScript(buildMirror(version)) : downloadKubernetes(version));
     }
+    for (const build of addons.builds) {
+        await runScript(build);
+    }
+    await downloadAddons(addons.downloads);
     // Check Docker again, because a concurrent `destroy` of another stack may have stopped the idle daemon.
     await ensureDocker();
     await runScript(machineImage);
@@ -55,30 +60,25 @@ export async function planPlatform(source: Source, summary: StackSummary): Promi
         return [];
     }
     requireLocalSupport();
-    const { calls, problems } = addonSetup(source, summary);
+    const { downloads, builds, problems } = addonSetup(source, summary);
+    const version = versionOrDefault(summary.kubernetesVersion);
     const plans = await Promise.all([
-        planMirror(source, summary.kubernetesVersion),
-        ...[...calls, machineImage].map(planScript),
+        source.mode === "offline" ? planScript(buildMirror(version)) : planDownloads(() => planKubernetes(version)),
+        planDownloads(() => planAddons(downloads)),
+        ...[...builds, machineImage].map(planScript),
     ]);
     return [...plans, { work: [], problems }];
 }
 
-/**
- * Lists the downloads or builds needed to add a Kubernetes version to the local mirror. Returns errors, such as an
- * unsupported version, instead of throwing them.
- */
-async function planMirror(source: Source, version: string): Promise<ScriptPlan> {
+/** Returns errors, such as an unsupported Kubernetes version, as problems instead of throwing them. */
+async function planDownloads(plan: () => string[] | Promise<string[]>): Promise<ScriptPlan> {
     try {
-        return await planScript(fillMirror(source, version));
+        return { work: await plan(), problems: [] };
     } catch (error) {
         return { work: [], problems: [messageOf(error)] };
     }
 }
 
-function fillMirror({ mode }: Source, version: string): ScriptCall {
-    if (mode === "offline") {
-        return { path: "offline/build-mirror.sh", args: [versionOrDefault(version)] };
-    }
-    const env = { PULUMI_KUBEADM_SOFTWARE: softwareList(version, downloadTarget().architecture) };
-    return { path: "scripts/download-mirror.sh", env };
+function buildMirror(version: string): ScriptCall {
+    return { path: "offline/build-mirror.sh", args: [version] };
 }

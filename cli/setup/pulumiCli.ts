@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { publishedChecksum } from "../../components/mirror/checksums";
 import { cacheFolder, variable } from "../stack/files";
 import { capture } from "../stack/process";
 import { isOnPath } from "../stack/pulumiHome";
@@ -31,8 +32,7 @@ export async function downloadPulumiCli(): Promise<string> {
         createInCache(downloadFolder(), async (scratch) => {
             const archive = join(scratch, name);
             await downloadFile("download-pulumi", url, archive);
-            const lines = (await downloadText(urlOf(pulumiChecksums))).split("\n");
-            await verifyChecksum(url, archive, lines.find((line) => line.endsWith(`  ${name}`))?.slice(0, 64));
+            await verifyChecksum(url, archive, publishedChecksum(await downloadText(urlOf(pulumiChecksums)), name));
             await extract(archive);
             return join(scratch, "pulumi");
         }),

@@ -1,5 +1,6 @@
 import {
     type Architecture,
+    type Download,
     downloads,
     flannelImages,
     metricsServerImage,
@@ -8,25 +9,34 @@ import {
     software,
 } from "../../base/software";
 
+/** Files and images that belong in a mirror. */
+export interface Software {
+    readonly files: readonly Download<string>[];
+    readonly images: readonly string[];
+}
+
+export const noSoftware: Software = { files: [], images: [] };
+
 /** Returns `version`, or the default Kubernetes version if it is empty. */
 export function versionOrDefault(version: string): string {
     return version === "" ? software.kubernetes : version;
 }
 
+/** What machines need for a Kubernetes version. */
+export function kubernetesSoftware(version: string, architecture: Architecture): Software {
+    return {
+        files: downloads(version, architecture),
+        images: [...nodeImages(version, "control-plane"), ...flannelImages, networkPoliciesImage, metricsServerImage],
+    };
+}
+
 /**
- * Builds the input for scripts/download-mirror.sh: one "NAME PATH SHA256 CHECKSUM-FILE" line per file, and one "image
- * NAME" line per image. SHA256 is "-" if no checksum is pinned.
+ * The output of `prepare --list-software`: one "NAME PATH SHA256 CHECKSUM-FILE" line per file, and one "image NAME" line
+ * per image. SHA256 is "-" if no checksum is pinned.
  */
-export function softwareList(version: string, architecture: Architecture): string {
-    const kubernetes = versionOrDefault(version);
-    const files = downloads(kubernetes, architecture).map(({ name, path, sha256, checksums }) =>
-        [name, path, sha256 ?? "-", checksums].join(" "),
-    );
-    const images = [
-        ...nodeImages(kubernetes, "control-plane"),
-        ...flannelImages,
-        networkPoliciesImage,
-        metricsServerImage,
-    ].map((image) => `image ${image}`);
-    return [...files, ...images].join("\n");
+export function softwareList({ files, images }: Software): string {
+    return [
+        ...files.map(({ name, path, sha256 = "-", checksums }) => `${name} ${path} ${sha256} ${checksums}`),
+        ...images.map((image) => `image ${image}`),
+    ].join("\n");
 }

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { defaultKubernetes } from "../../base/kubernetes";
 import { encodeAnnouncement } from "../../components/changes/announcement";
 import type { Run } from "../support/fakeNode";
+import { fillMirror } from "../support/filledMirror";
 import type { ScriptFolder } from "../support/scriptFolder";
 import { config, equippedFolder, theirs } from "../support/userBackend";
 
@@ -127,7 +129,9 @@ describe("the guards of the commands", () => {
 
     it("do not replace containers that an empty state does not know", () => {
         started();
-        folder.write("scripts/download-mirror.sh", "");
+        folder.write("Pulumi.dev.yaml", "config: {}\n");
+        folder.stub("curl", "exit 7");
+        fillMirror(folder, defaultKubernetes);
         folder.write("scripts/machine-image.sh", "");
 
         assert.match(run("pulumi-kubeadm up").stderr, /is missing: Docker has containers of the cluster/);

@@ -3,11 +3,13 @@ import { createHash } from "node:crypto";
 import { chmodSync, rmSync, statSync } from "node:fs";
 import { defaultKubernetes } from "../../base/kubernetes";
 import { downloads, flannelImages, metricsServerImage, networkPoliciesImage, nodeImages } from "../../base/software";
+import { downloadTarget } from "../../cli/setup/system";
 import { type FakeBuilder, fakeBuilder } from "../support/fakeBuilder";
 
 describe("download-mirror.sh", () => {
-    const paths = downloads(defaultKubernetes, "amd64").map(({ path }) => path);
-    const kubelet = `dl.k8s.io/release/v${defaultKubernetes}/bin/linux/amd64/kubelet`;
+    const { architecture } = downloadTarget();
+    const paths = downloads(defaultKubernetes, architecture).map(({ path }) => path);
+    const kubelet = `dl.k8s.io/release/v${defaultKubernetes}/bin/linux/${architecture}/kubelet`;
     let builder: FakeBuilder;
 
     beforeEach(() => {
@@ -64,7 +66,7 @@ describe("download-mirror.sh", () => {
 
         const [second, third] = [1, 2].map(() => builder.run("scripts/download-mirror.sh", "--without-images"));
 
-        assert.deepEqual([second?.status, second?.stderr], [0, "downloading kubelet\n"]);
+        assert.deepEqual([second?.status, second?.stderr], [0, ""]);
         assert.equal(builder.read(`cache/mirror/${kubelet}`), kubelet);
         assert.deepEqual([third?.status, third?.stderr], [0, ""]);
     });
@@ -86,10 +88,7 @@ describe("download-mirror.sh", () => {
         const run = builder.run("scripts/download-mirror.sh", "--without-images");
 
         assert.equal(run.status, 1);
-        assert.match(
-            run.stderr,
-            /kubeadm does not match its published checksum and is not used: the file was changed in transit/,
-        );
+        assert.match(run.stderr, /kubeadm does not match its published checksum, .* the file was changed in transit/);
     });
 
     it("refuses a file without a checksum", () => {

@@ -32,18 +32,6 @@ describe("the progress of scripts", () => {
         assert.match(bash(program).stdout, /^48 Pulumi 3 \(2 of 4 packages\)$/m);
     });
 
-    it("shows curl's download percentage, and keeps curl's errors on stderr", () => {
-        const program = `
-            source scripts/download.sh; PROGRESS=$PWD
-            printf '####  12.5%%\\r#### 47.0%%\\rcurl: (18) transfer closed\\n' | report_percent store etcd.tar.gz
-            cat store`;
-
-        const { stdout, stderr } = bash(program);
-
-        assert.match(stdout, /^47 downloading etcd\.tar\.gz \(47%\)$/m);
-        assert.equal(stderr, "curl: (18) transfer closed\n");
-    });
-
     function bash(program: string) {
         return folder.bash(`source scripts/progress.sh\n${program}`);
     }

@@ -4,6 +4,7 @@ import type { ClusterConfig } from "../../../config/clusterConfig";
 import { projectName } from "../../../config/projectName";
 import { withRunningDefaults } from "../../../config/runningDefaults";
 import { messageOf } from "../../../config/values/readers";
+import { checksumsIn, isIntact } from "../../setup/mirrorFolder";
 import { chooseSource } from "../../setup/source";
 import { useToolchain } from "../../setup/toolchain";
 import { useBackend } from "../../stack/backend";
@@ -15,7 +16,7 @@ import type { Stack } from "../../stack/stack";
 import { parseState } from "../../stack/state";
 import { factsOfProgram } from "../../stack/summary";
 import { checkMirrors } from "../../../components/mirror/check";
-import { addFile, checksumsIn, isIntact } from "./fillFolder";
+import { addFile } from "./fillFolder";
 import { architecturesOf, neededFiles, neededImages, usesFolder } from "../../../components/mirror/needs";
 import { type GivenOptions, type Options, readOptions } from "./options";
 import { imagesToPush } from "./imagesToPush";
@@ -71,8 +72,10 @@ async function addFiles(config: ClusterConfig, { into, from, architectures }: Op
         return;
     }
     const files = neededFiles(config, architectures ?? architecturesOf(config, [...checksumsIn(from ?? into).keys()]));
-    for (const file of files.filter((each) => !isIntact(into, each))) {
-        await add(file.path, () => addFile(file, { into, from }));
+    for (const file of files) {
+        if (!(await isIntact(into, file.path))) {
+            await add(file.path, () => addFile(file, { into, from }));
+        }
     }
 }
 

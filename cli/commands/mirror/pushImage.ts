@@ -1,9 +1,8 @@
 import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { traefikImage } from "../../../base/addonSoftware";
-import { capture } from "../../stack/process";
 import { checksumFile } from "../../../components/mirror/checksums";
-import { isIntact } from "./fillFolder";
+import { imagePath, isIntact, isOfflineBuild } from "../../setup/mirrorFolder";
 import type { NeededImage } from "../../../components/mirror/needs";
 import { run, secretFile, withFolder } from "../../../components/mirror/programs";
 import type { Registry } from "../../../components/mirror/registry";
@@ -23,7 +22,7 @@ export async function pushImage(
 ): Promise<void> {
     const { api, ca, login } = registry;
     await withFolder(async (folder) => {
-        const archive = from === undefined ? undefined : linkArchive(from, image, folder);
+        const archive = from === undefined ? undefined : await linkArchive(from, image, folder);
         if (archive !== undefined && image.name === traefikImage && (await isOfflineBuild(archive))) {
             throw new Error(
                 "the --from folder has an older Traefik from an offline build, which lacks security fixes; replace it with scripts/download-mirror.sh --addons, or omit --from to pull the official image",
@@ -70,22 +69,13 @@ function hostOf({ host, protocol }: URL): string {
     return /[.:]/.test(host) ? host : `${host}:${protocol === "https:" ? 443 : 80}`;
 }
 
-/** Whether the image archive was built by offline/build-addon.sh, which adds a marker file to it. */
-async function isOfflineBuild(archive: string): Promise<boolean> {
-    const { exitCode, stdout, stderr } = await capture("tar", ["-tf", archive]);
-    if (exitCode !== 0) {
-        throw new Error(`the archive cannot be read: ${stderr.trim()}`);
-    }
-    return stdout.split("\n").includes("offline-build");
-}
-
 /**
  * Verifies an image archive and returns a symlink to it. The symlink is needed because the archive's name contains a
  * colon, which skopeo treats as the end of the path.
  */
-function linkArchive(from: string, { name }: NeededImage, folder: string): string {
-    const path = `images/${name}.tar`;
-    if (!isIntact(from, { path })) {
+async function linkArchive(from: string, { name }: NeededImage, folder: string): Promise<string> {
+    const path = imagePath(name);
+    if (!(await isIntact(from, path))) {
         throw new Error(`${path} in ${from} is missing, or does not match ${checksumFile}`);
     }
     const link = join(folder, "image.tar");

@@ -26,7 +26,9 @@ export const prepareCommand: CommandDefinition = {
             .argument("[program...]", "the program and its arguments, after --")
             .option("--kubernetes <version...>", "also fetch these Kubernetes versions for local clusters")
             .option("--plugins-on-path", "extend PATH with the Pulumi plugins that --offline builds from source")
-            .option("--addons", "limit --list-software to the files and images of the stack's addons")
+            .option("--download", "only download Kubernetes into the local mirror, and print the mirror's folder")
+            .option("--without-images", "limit --download of Kubernetes to files")
+            .option("--addons", "make --list-software or --download take the stack's addons instead of Kubernetes")
             .addOption(
                 new Option(
                     "--list-software <architecture>",

@@ -1,11 +1,14 @@
 import type { Architecture } from "../../../base/software";
-import { addonList } from "../../setup/addons";
+import { softwareOfAddons } from "../../setup/addons";
+import { downloadAddons, downloadKubernetes } from "../../setup/downloadMirror";
+import { localMirror } from "../../setup/mirrorFolder";
 import { planWork } from "../../setup/plan";
 import { prepareMachines, preparePlatform } from "../../setup/platform";
 import { withProgress } from "../../setup/progress";
-import { softwareList } from "../../setup/softwareList";
+import { kubernetesSoftware, softwareList, versionOrDefault } from "../../setup/softwareList";
 import { announceSource, chooseSource } from "../../setup/source";
 import type { SourceOptions } from "../../setup/sourceOptions";
+import { downloadTarget } from "../../setup/system";
 import { useToolchain } from "../../setup/toolchain";
 import { readSummary } from "../../stack/missingState";
 import { runForeground } from "../../stack/process";
@@ -16,6 +19,8 @@ export interface PrepareOptions extends SourceOptions {
     readonly kubernetes?: readonly string[];
     readonly pluginsOnPath?: true;
     readonly addons?: true;
+    readonly download?: true;
+    readonly withoutImages?: true;
     readonly listSoftware?: Architecture;
 }
 
@@ -26,12 +31,17 @@ export async function prepare(
     [program, ...args]: readonly string[],
 ): Promise<number> {
     const { kubernetes = [], listSoftware } = options;
+    const version = versionOrDefault(kubernetes[0] ?? "");
+    const ofAddons = (architecture: Architecture) => softwareOfAddons(readSummary(stack, ""), architecture);
     if (listSoftware !== undefined) {
-        console.log(
-            options.addons
-                ? addonList(readSummary(stack, ""), listSoftware)
-                : softwareList(kubernetes[0] ?? "", listSoftware),
-        );
+        console.log(softwareList(options.addons ? ofAddons(listSoftware) : kubernetesSoftware(version, listSoftware)));
+        return 0;
+    }
+    if (options.download) {
+        await (options.addons
+            ? downloadAddons(ofAddons(downloadTarget().architecture))
+            : downloadKubernetes(version, options.withoutImages !== true));
+        console.log(localMirror());
         return 0;
     }
     const summary = readSummary(stack, "");

@@ -4,13 +4,12 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { traefikImage } from "../../../base/addonSoftware";
-import { packageRoot } from "../../../base/packageRoot";
-import { addonList, addonSetup } from "../../../cli/setup/addons";
+import { addonSetup, softwareOfAddons } from "../../../cli/setup/addons";
 import { costOf } from "../../../cli/setup/costs";
+import { downloadAddons, planAddons } from "../../../cli/setup/downloadMirror";
 import { preparePlatform } from "../../../cli/setup/platform";
-import { planScript } from "../../../cli/setup/script";
+import { noSoftware, softwareList } from "../../../cli/setup/softwareList";
 import type { SourceMode } from "../../../cli/setup/source";
-import { capture } from "../../../cli/stack/process";
 import { Sandbox } from "./sandbox";
 
 const sha256 = (text: string) => createHash("sha256").update(text).digest("hex");
@@ -27,7 +26,7 @@ describe("the software of addons", () => {
 
     beforeEach(() => {
         sandbox.stub("docker", '[[ $1 != save ]] || echo official >"$3"');
-        sandbox.stub("curl", 'cp "$FOLDER/served" "${*: -2:1}"');
+        sandbox.stub("curl", 'until [[ $1 == --output ]]; do shift; done; cp "$FOLDER/served" "$2"');
         sandbox.stub("ssh-agent", "");
     });
 
@@ -37,8 +36,8 @@ describe("the software of addons", () => {
             "ingress: none, gatewayApi: false",
             "ingress: [1], charts: 7, storage: {secure: x}",
         ]) {
-            assert.deepEqual(setup("offline", config), { calls: [], problems: [] });
-            assert.deepEqual(setup("online", config), { calls: [], problems: [] });
+            assert.deepEqual(setup("offline", config), { downloads: noSoftware, builds: [], problems: [] });
+            assert.deepEqual(setup("online", config), { downloads: noSoftware, builds: [], problems: [] });
         }
     });
 
@@ -51,7 +50,7 @@ describe("the software of addons", () => {
         it(`lists Helm once, and the Cilium charts that ${config} may need`, () => {
             sandbox.write("Pulumi.dev.yaml", `config: {${config}}\n`);
 
-            const [helm, ...others] = addonList(sandbox.summary, "arm64").split("\n");
+            const [helm, ...others] = softwareList(softwareOfAddons(sandbox.summary, "arm64")).split("\n");
 
             assert.match(helm ?? "", /^helm get\.helm\.sh\/\S+arm64/);
             assert.deepEqual(
@@ -69,7 +68,7 @@ describe("the software of addons", () => {
             ["ingress: traefik, traefik: {image: 'traefik:v9'}", undefined],
         ] as const) {
             it(`is chosen for ${config}`, () => {
-                assert.deepEqual(setup("offline", config).calls[0]?.args, names);
+                assert.deepEqual(setup("offline", config).builds[0]?.args, names);
             });
         }
 
@@ -84,18 +83,17 @@ describe("the software of addons", () => {
     });
 
     describe("online", () => {
-        const call = (config: string) => setup("online", config).calls[0] ?? assert.fail("nothing to download");
+        const plan = (config: string) => planAddons(setup("online", config).downloads);
         const download = (config: string, served = "") => {
-            const { path, args = [], env = {} } = call(config);
             sandbox.write("served", served);
-            return capture("bash", [join(packageRoot, path), ...args], { env });
+            return downloadAddons(setup("online", config).downloads);
         };
         const inMirror = (path: string) => join(sandbox.path, "cache", "mirror", path);
 
         it("is planned and fetched only if it is new or has another checksum", async () => {
             const changed = `${manifest("two")}, ingress: traefik`;
             await download(manifest("one"), "one");
-            const { work } = await planScript(call(changed));
+            const work = await plan(changed);
             assert.equal(costOf(work).downloadMegabytes, 56);
             assert.match(setup("offline", changed).problems.join(), /a.yaml with sha256 /);
 
@@ -106,15 +104,15 @@ describe("the software of addons", () => {
                 sandbox.calls("docker").filter((each) => each.startsWith("pull")),
                 [app, traefikImage].map((image) => `pull --quiet ${image}`),
             );
-            assert.deepEqual(await planScript(call(changed)), { work: [], problems: [] });
+            assert.deepEqual(await plan(changed), []);
             assert.deepEqual(setup("offline", changed).problems, []);
         });
 
         it("must match its pin", async () => {
-            const { exitCode, stderr } = await download(manifest("one"), "two");
-
-            assert.equal(exitCode, 1);
-            assert.ok(stderr.includes(`its sha256 is ${sha256("two")}, but ${sha256("one")} is pinned`), stderr);
+            await assert.rejects(
+                download(manifest("one"), "two"),
+                new RegExp(`its sha256 is ${sha256("two")}, but ${sha256("one")} is pinned`),
+            );
         });
 
         it("replaces an offline build", async () => {

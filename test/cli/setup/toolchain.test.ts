@@ -4,12 +4,12 @@ import { appendFileSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { checkBeforeUp } from "../../../cli/setup/checks/main";
 import { ensureDocker, stopOwnDocker } from "../../../cli/setup/docker";
-import { percentOfBar } from "../../../cli/setup/download";
 import { announcePlan, planWork } from "../../../cli/setup/plan";
 import { preparePlatform } from "../../../cli/setup/platform";
 import { isNewEnough } from "../../../cli/setup/pulumiCli";
 import { chooseSource } from "../../../cli/setup/source";
 import { useToolchain } from "../../../cli/setup/toolchain";
+import { percentOfBar } from "../../../components/mirror/http";
 import { Sandbox, stderrOf } from "./sandbox";
 
 const online = { mode: "online", reason: "as requested" } as const;

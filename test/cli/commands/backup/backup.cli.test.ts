@@ -9,6 +9,7 @@ import {
     inShop,
     outputsWithAccess,
 } from "../../../support/clusterStack";
+import { fillMirror } from "../../../support/filledMirror";
 import type { ScriptFolder } from "../../../support/scriptFolder";
 import { stackOutputs } from "../../../support/seenCluster";
 
@@ -212,7 +213,9 @@ describe("pulumi-kubeadm backup", () => {
     });
 
     it("test-restores the newest or the named snapshot, and returns the drill's exit code", () => {
-        ["scripts/docker.sh", "scripts/download-mirror.sh", "scripts/machine-image.sh"].forEach((script) => {
+        checkout.stub("curl", "exit 7");
+        fillMirror(checkout, "1.37.1");
+        ["scripts/docker.sh", "scripts/machine-image.sh"].forEach((script) => {
             write(script, "#!/bin/sh\nensure_docker() { :; }\n");
         });
         // The snapshot, the variables of the container, then the arguments of drill.sh.

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { addFile, isIntact } from "../../../../cli/commands/mirror/fillFolder";
+import { addFile } from "../../../../cli/commands/mirror/fillFolder";
+import { isIntact } from "../../../../cli/setup/mirrorFolder";
 import { type FakeNode, fakeNode } from "../../../support/fakeNode";
 
 const file = { path: "site/v1/kubeadm", checksums: "site/v1/sums" };
@@ -31,11 +32,11 @@ describe("filling a mirror folder", () => {
         const list = line.replace("v1", "v0") + line;
         disk.write("/www/SHA256SUMS", list);
         disk.write(`/www/${file.path}`, "prog");
-        assert.equal(isIntact(disk.path("/www"), file), false);
+        assert.equal(await isIntact(disk.path("/www"), file.path), false);
 
         await add("/from");
 
-        assert.equal(isIntact(disk.path("/www"), file), true);
+        assert.equal(await isIntact(disk.path("/www"), file.path), true);
         assert.equal(disk.read("/www/SHA256SUMS"), list);
     });
 
