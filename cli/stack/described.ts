@@ -1,4 +1,5 @@
 import type { Role } from "../../components/machine/machine";
+import { imagesIn, patchesOf } from "../../config/rules/patchContents";
 import type { Rotation } from "../../config/values/rotation";
 import type { Cluster, ClusterMachine } from "./cluster";
 import type { Inventory } from "./inventory";
@@ -34,6 +35,8 @@ export interface Described {
      * its nodes.
      */
     readonly isObserved?: true;
+    /** The kubeadm patches, by file name. */
+    readonly patches?: Readonly<Record<string, string>>;
     readonly unfinishedRotation?: Rotation;
     /** The version of external etcd. */
     readonly etcdVersion?: string;
@@ -72,6 +75,7 @@ export function describeCluster(cluster: Cluster, keyFolder: string): Described 
         hasKubeProxy: facts.settings?.kubeProxyMode !== "none",
         hasFlannel: facts.cni === "flannel",
         etcdMembers: etcdMachines(cluster, machines).map(({ name }) => name),
+        ...(facts.settings?.patches === undefined ? {} : { patches: facts.settings.patches }),
         ...(facts.platform === "hosts" ? { claimsMachines: true as const } : {}),
         ...(facts.etcdVersion === undefined ? {} : { etcdVersion: facts.etcdVersion }),
         ...(facts.adoption === "observe" ? { isObserved: true as const } : {}),
@@ -88,6 +92,11 @@ export function requireManaged({ isObserved }: Described, command: string): void
             `${command} is refused, because adoption is set to "observe"; set it to "manage" and run npm start first (docs/tasks/adopt.md)`,
         );
     }
+}
+
+/** Whether a patch sets the image of a control plane component, whose tag may then differ from the cluster's version. */
+export function hasPatchedImage({ patches = {} }: Described, component: string): boolean {
+    return patchesOf(component, patches).some((patch) => imagesIn(patch, component).length > 0);
 }
 
 /** The machines that run an etcd member. */

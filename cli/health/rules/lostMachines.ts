@@ -21,7 +21,7 @@ export const lostMachineRule: Rule = (described, seen) => {
         const what = isBlank(described, seen, subject)
             ? "the machine was reinstalled or reset: it has neither certificates nor the file that marks it as part of this cluster"
             : lost && `${lost} is missing, possibly due to kubeadm reset`;
-        const repair = advice(machine, 2 * intact.length > etcdMembers.length);
+        const repair = advice(described, machine, 2 * intact.length > etcdMembers.length);
         const blocks = role === "worker" ? {} : { preventsRepair: true as const };
         return what === undefined
             ? []
@@ -40,9 +40,17 @@ function isBlank({ claimsMachines }: Described, seen: Observation, name: string)
     );
 }
 
-function advice({ name, machineName = name }: DescribedMachine, hasQuorum: boolean): string {
-    return hasQuorum
-        ? `add ${machineName} to the "replace" list and run npm start to set the machine up again; its previous data is not restored`
-        : "etcd has lost its quorum, so replacing machines cannot help; copy a snapshot to this computer and set restoreFrom, " +
-              "which resets all machines and loses what was written after the snapshot (docs/tasks/backup-and-restore.md)";
+function advice(
+    { machines }: Described,
+    { name, machineName = name, role }: DescribedMachine,
+    hasQuorum: boolean,
+): string {
+    const restore =
+        "set restoreFrom, which resets all machines and loses what was written after the snapshot (docs/tasks/backup-and-restore.md)";
+    if (!hasQuorum) {
+        return `etcd has lost its quorum, so replacing machines cannot help; copy a snapshot to this computer and ${restore}`;
+    }
+    return role === "control-plane" && machines.filter((each) => each.role === role).length === 1
+        ? `the only control plane cannot be replaced; take a snapshot with npm run backup and ${restore}`
+        : `add ${machineName} to the "replace" list and run npm start to set the machine up again; its previous data is not restored`;
 }

@@ -1,6 +1,6 @@
 import { compareVersions } from "../../../config/values/version";
 import { type NodeObject, withoutV } from "../nodeObject";
-import { type Described, type DescribedMachine, nodesOf } from "../../stack/described";
+import { type Described, type DescribedMachine, hasPatchedImage, nodesOf } from "../../stack/described";
 import type { Finding } from "../finding";
 import { type Fix, reinstall, repairedBy, rerun } from "../fix";
 import { valueOf } from "../result";
@@ -168,15 +168,17 @@ export function kubeletVersion({ name }: DescribedMachine, seen: Observation): s
     return reported ?? valueOf(seen.api)?.nodes.find((node) => node.name === name)?.kubeletVersion ?? "";
 }
 
-function versions({ isObserved }: Described, machine: DescribedMachine, seen: Observation): Finding[] {
+function versions(described: Described, machine: DescribedMachine, seen: Observation): Finding[] {
     const running = [
         ["kubelet", kubeletVersion(machine, seen)],
-        ...(reportOf(seen, machine.name)?.components ?? []).map(({ name, tag }) => [name, withoutV(tag)]),
+        ...(reportOf(seen, machine.name)?.components ?? [])
+            .filter(({ name }) => !hasPatchedImage(described, name))
+            .map(({ name, tag }) => [name, withoutV(tag)]),
     ];
     return running
         .filter(([, version]) => version !== "" && version !== machine.version)
         .map(([name = "", version = ""]) => ({
-            severity: isObserved ? "note" : "wrong",
+            severity: described.isObserved ? "note" : "wrong",
             section: "nodes",
             subject: machine.name,
             what: `${name} ${version} is running, but ${machine.version ?? "none"} is configured`,

@@ -41,4 +41,14 @@ describe("the health rule for lost machines", () => {
             );
         });
     }
+
+    it("advises a backup and a restore for the only control plane, whose replacement is refused", () => {
+        const described = describedCluster(1);
+        const machines = { "control-plane-1": { absentFiles: ["/etc/kubernetes/kubelet.conf"] } };
+
+        const found = checkHealth(described, seenCluster(described, { machines }), { certificateDays: 30 });
+
+        const { repair = "" } = found.find(({ what }) => what.includes("kubelet.conf")) ?? {};
+        assert.match(repair, /npm run backup.*restoreFrom/);
+    });
 });

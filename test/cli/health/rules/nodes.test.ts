@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
+import { checkHealth } from "../../../../cli/health/checkHealth";
 import type { NodeObject } from "../../../../cli/health/nodeObject";
+import { describedBy } from "../../../support/describedBy";
 import { findings } from "../../../support/findings";
-import { describedCluster, now, seenCluster } from "../../../support/seenCluster";
+import { describedCluster, now, seenCluster, stackOutputs } from "../../../support/seenCluster";
 import { valueOf } from "../../../../cli/health/result";
 
 const described = describedCluster();
@@ -159,6 +161,26 @@ describe("the health rule for nodes", () => {
         it(title, () => {
             assert.deepEqual(findings(seen), expected);
         });
+    });
+
+    it("accepts another version only of a component whose image a patch sets", () => {
+        const image = "spec: {containers: [{name: kube-apiserver, image: 'registry.k8s.io/kube-apiserver:v1.37.9'}]}";
+        const patches = { "kube-apiserver.yaml": image, "kube-scheduler.yaml": "spec: {priority: 1}" };
+        const outputs = stackOutputs();
+        const patched = describedBy({ ...outputs, facts: { ...(outputs["facts"] as object), settings: { patches } } });
+        const components = [
+            { name: "kube-apiserver", tag: "v1.37.9", isReady: true },
+            { name: "kube-controller-manager", tag: "v1.37.1", isReady: true },
+            { name: "kube-scheduler", tag: "v1.37.9", isReady: true },
+        ];
+        const seen = seenCluster(patched, { machines: { "control-plane-2": { components } } });
+
+        const found = checkHealth(patched, seen, { certificateDays: 30 }).filter(({ severity }) => severity !== "note");
+
+        assert.deepEqual(
+            found.map(({ what }) => what.split(" ")[0]),
+            ["kube-scheduler"],
+        );
     });
 
     it("does not blame the cluster when nothing at all can be reached", () => {
