@@ -105,7 +105,7 @@ export async function outputOf(machine: SshTarget & { readonly name: string }, j
         // The remote scripts also run during `pulumi up`, so their error messages advise rerunning `pulumi up`. Here
         // the user should rerun the CLI command instead, so rewrite that advice.
         const message = stderr
-            .replace(/^ +next up: .*\n/m, "")
+            .replace(/^ +retry: .*\n/m, "")
             .replaceAll("`pulumi up`", "this command")
             .trim();
         const silent = code === null || code === 124 ? `timed out after ${job.limitSeconds} s` : `exit code ${code}`;

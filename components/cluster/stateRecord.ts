@@ -62,7 +62,7 @@ export class StateRecord extends pulumi.ComponentResource {
                 script: overSsh,
                 values: {
                     NODE: args.admin.name,
-                    CLAIM: packRecordScript(args, id.hex, pulumi.output<StateVersion>(revision.input)),
+                    REMOTE_SCRIPT: packRecordScript(args, id.hex, pulumi.output<StateVersion>(revision.input)),
                     ...loginValues(args.admin.connection),
                 },
                 triggers: [],

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Runs a read-only script on a machine over SSH, and prints its output or the SSH error.
-# QUESTION holds that script, gzipped and in base64. There are no retries, and the exit code is 0 even if SSH fails.
-: "${QUESTION:?}"
+# REMOTE_SCRIPT holds that script, gzipped and in base64. There are no retries, and the exit code is 0 even if SSH fails.
+: "${REMOTE_SCRIPT:?}"
 
 main() {
   on_machine "base64 --decode | gunzip | sudo --non-interactive timeout --kill-after=10 120 bash -s" \
-    3< <(echo "$QUESTION") 2>&1 || true
+    3< <(echo "$REMOTE_SCRIPT") 2>&1 || true
 }
 
 main "$@" </dev/null

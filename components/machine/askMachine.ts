@@ -18,7 +18,7 @@ export async function askMachine(
 ): Promise<string> {
     const packed = pulumi
         .output(loginValues(connection))
-        .apply((login) => ask.pack({ ...login, NODE: values.NODE, QUESTION: script.pack(values) }));
+        .apply((login) => ask.pack({ ...login, NODE: values.NODE, REMOTE_SCRIPT: script.pack(values) }));
     const stdin = String(await resolveOutputs(packed));
     const { stdout } = await local.run({ command: `${unpack} | bash -s`, stdin, logging: "none" }, opts);
     return stdout;

@@ -8,13 +8,11 @@ export function loginValues(connection: Connection): Readonly<Record<string, pul
         LOGIN: loginOf(connection),
         // If there is no private key, ssh uses the user's SSH agent.
         LOGIN_KEY: pulumi.output(connection.privateKey).apply((key) => key ?? ""),
-        // The private key for the bastion host, if there is one.
-        OVER_KEY: pulumi.output(proxy?.privateKey).apply((key) => key ?? ""),
+        BASTION_KEY: pulumi.output(proxy?.privateKey).apply((key) => key ?? ""),
         KNOWN_HOSTS:
             proxy === undefined
                 ? knownHost(connection)
                 : pulumi.interpolate`${knownHost(connection)}\n${knownHost(proxy)}`,
-        // The SSH login of the bastion host, if there is one.
-        OVER: proxy === undefined ? "" : loginOf(proxy),
+        BASTION: proxy === undefined ? "" : loginOf(proxy),
     };
 }

@@ -2,8 +2,8 @@
 # Runs a remote script on a machine over SSH, from the user's computer.
 # Usage: over-ssh.sh create|update|delete. The argument is passed on to the remote script.
 # With `delete`, an unreachable machine is not an error, so that a dead machine can be replaced.
-# CLAIM holds the remote script, gzipped and in base64.
-: "${CLAIM:?}" "${reported:?}"
+# REMOTE_SCRIPT holds the remote script, gzipped and in base64.
+: "${REMOTE_SCRIPT:?}" "${reported:?}"
 
 # The exit code of ssh for any connection or authentication error.
 readonly no_connection=255
@@ -49,7 +49,7 @@ is_agent_rejected() {
 run_remotely() {
   trap - ERR
   on_machine "base64 --decode | gunzip | sudo --non-interactive timeout --kill-after=10 900 bash -s -- $1" \
-    3< <(echo "$CLAIM") 2>&1 | forward_progress
+    3< <(echo "$REMOTE_SCRIPT") 2>&1 | forward_progress
 }
 
 # Sends progress lines to file descriptor 4 (the script's stderr), so that the user sees them immediately. All other

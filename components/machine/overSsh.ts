@@ -31,7 +31,7 @@ export function reversibleStep(
             script: overSsh,
             values: {
                 NODE: machine.name,
-                CLAIM: pulumi.output(values).apply((all) => script.pack(all)),
+                REMOTE_SCRIPT: pulumi.output(values).apply((all) => script.pack(all)),
                 ...loginValues(connection),
             },
             triggers: [identity],

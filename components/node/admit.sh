@@ -9,7 +9,7 @@ main() {
   one_at_a_time
   wait_for_api
   if [[ ${1:-} == delete ]]; then
-    if is_newest_in_configured_place; then
+    if is_configured_and_not_replaced; then
       phase "not removing the node: it is still configured, and no other machine has replaced it"
       return
     fi

@@ -7,7 +7,7 @@ ready_limit_seconds=300
 main() {
   one_at_a_time
   # Pulumi passes `update` only when the SSH settings have changed, and then there is nothing to do.
-  # Any change to this script or its variables reruns the script with `create`.
+  # A changed value or revision reruns the script with `create`.
   [[ ${1:-} != update ]] || return 0
   wait_for_api
   phase "setting labels and taints"

@@ -30,7 +30,7 @@ main() {
   import_images "${IMAGES[@]}"
   phase "installing Kubernetes $KUBERNETES_VERSION"
   install_programs kubeadm kubelet kubectl
-  install_kubelet_unit || true
+  install_kubelet_unit
   systemctl enable --quiet kubelet
   if [[ $ROLE == control-plane ]]; then
     phase "installing etcdctl and etcdutl"
@@ -46,13 +46,13 @@ is_node() {
 }
 
 prepare_kernel() {
-  write_file /etc/modules-load.d/kubernetes.conf 0644 $'overlay\nbr_netfilter\nnf_conntrack' || true
+  ensure_file /etc/modules-load.d/kubernetes.conf 0644 $'overlay\nbr_netfilter\nnf_conntrack'
   modprobe --quiet --all overlay br_netfilter nf_conntrack || true
   [[ -e /proc/sys/net/bridge/bridge-nf-call-iptables ]] ||
     fail "the kernel has no br_netfilter" "the module is neither built in nor loadable" "install the kernel modules package"
   grep --quiet overlay /proc/filesystems ||
     fail "the kernel has no overlay file system" "the module is neither built in nor loadable" "install the kernel modules package"
-  write_file /etc/sysctl.d/90-kubernetes.conf 0644 "$(kernel_settings)" || true
+  ensure_file /etc/sysctl.d/90-kubernetes.conf 0644 "$(kernel_settings)"
   sysctl --quiet --load=/etc/sysctl.d/90-kubernetes.conf
   if [[ $KEEP_SWAP == true ]]; then
     return
@@ -66,9 +66,9 @@ prepare_kernel() {
 # Orders logind's drop-in files so that the kubelet's delay for graceful node shutdown takes effect.
 order_shutdown_delays() {
   # Let logind delay a shutdown by up to 30 s. The kubelet's own drop-in file sorts later, so it can raise this limit.
-  write_file /etc/systemd/logind.conf.d/50-pulumi-kubeadm.conf 0644 $'[Login]\nInhibitDelayMaxSec=30' || true
+  ensure_file /etc/systemd/logind.conf.d/50-pulumi-kubeadm.conf 0644 $'[Login]\nInhibitDelayMaxSec=30'
   # Mask the logind drop-in file of unattended-upgrades, which would override the kubelet's shutdown delay.
-  write_file /etc/systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf 0644 "# 50-pulumi-kubeadm.conf" || true
+  ensure_file /etc/systemd/logind.conf.d/unattended-upgrades-logind-maxdelay.conf 0644 "# 50-pulumi-kubeadm.conf"
 }
 
 # Prints the sysctls for Kubernetes.

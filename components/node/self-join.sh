@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Joins an auto scaling instance to the cluster, using the same scripts as for nodes managed over SSH.
 # systemd reruns this script until it succeeds.
-: "${PREPARE:?}" "${JOIN:?}" "${GROUP:?}" "${HOOK:?}"
+: "${PREPARE:?}" "${JOIN:?}" "${GROUP:?}" "${HOOK:?}" "${PARAMETER:?}"
 
 readonly token_pattern='^[a-z0-9]{6}\.[a-z0-9]{16}$'
 
@@ -66,7 +66,7 @@ with_backoff() {
 
 read_token() {
   local value
-  value=$(get_parameter) || {
+  value=$(get_parameter "$PARAMETER") || {
     echo "$value"
     return 1
   }

@@ -20,7 +20,7 @@ main() {
       "set encryptionKeyVersion to $known, then run \`pulumi up\` again"
   refuse_other_keys "$known"
   install -d -m 0700 "${FILE%/*}"
-  write_file "$FILE" 0600 "$(configuration $((writing > LEAST_VERSION ? writing : LEAST_VERSION)))" || true
+  ensure_file "$FILE" 0600 "$(configuration $((writing > LEAST_VERSION ? writing : LEAST_VERSION)))"
   sync "$FILE" "${FILE%/*}"
   api_server_uses_file || return 0
   phase "waiting for the API server, which reloads keys once a minute"

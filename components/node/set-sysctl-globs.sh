@@ -17,7 +17,7 @@ main() {
   for parameter in "${GLOBS[@]}"; do
     set_matches "${parameter%%=*}" "${parameter#*=}"
   done
-  write_file "$settings" 0644 "$(printf '%s\n' "${GLOBS[@]}")" || true
+  ensure_file "$settings" 0644 "$(printf '%s\n' "${GLOBS[@]}")"
 }
 
 # set_matches GLOB VALUE: sets all sysctls that match GLOB, except those that the user also configured by their full

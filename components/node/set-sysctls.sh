@@ -22,7 +22,7 @@ main() {
   phase "setting kernel parameters"
   set_parameters
   roll_back_removed
-  write_file "$settings" 0644 "$(settings_text)" || true
+  ensure_file "$settings" 0644 "$(settings_text)"
 }
 
 read_former() {

@@ -11,8 +11,8 @@ main() {
   put_file /etc/systemd/networkd.conf.d/50-pulumi-kubeadm.conf 0644 \
     $'[Network]\nManageForeignRoutes=no\nManageForeignRoutingPolicyRules=no'
   phase "installing the service $unit"
-  write_file "$program" 0700 "$SELF_JOIN" || true
-  write_file "/etc/systemd/system/$unit.service" 0644 "$(service)" || true
+  ensure_file "$program" 0700 "$SELF_JOIN"
+  ensure_file "/etc/systemd/system/$unit.service" 0644 "$(service)"
   systemctl daemon-reload
   systemctl enable --quiet "$unit.service"
   systemctl start --no-block "$unit.service"

@@ -46,7 +46,7 @@ export class VirtualAddress extends pulumi.ComponentResource {
                     script: overSsh,
                     values: {
                         NODE: machine.name,
-                        CLAIM: pulumi.output(values).apply((all) => script.pack(all)),
+                        REMOTE_SCRIPT: pulumi.output(values).apply((all) => script.pack(all)),
                         ...loginValues(machine.connection),
                     },
                     triggers: [machine.identity, configOf(machine, args)],

@@ -4,7 +4,7 @@
 
 main() {
   install -d -m 0700 "${STORED_PATH%/*}"
-  write_file "$STORED_PATH" 0600 "$STORED_TEXT" || true
+  ensure_file "$STORED_PATH" 0600 "$STORED_TEXT"
 }
 
 main "$@" </dev/null

@@ -31,7 +31,7 @@ export function runOnSimulatedCluster(folder: string, stdin: unknown, action?: s
         return readFileSync(fixed, "utf8");
     }
     const packed = typeof stdin === "object" && stdin !== null && "value" in stdin ? stdin.value : stdin;
-    const [, inner = ""] = /^(?:CLAIM|QUESTION)='(.*)'$/m.exec(unpacked(String(packed))) ?? [];
+    const [, inner = ""] = /^(?:REMOTE_SCRIPT|CLAIM|QUESTION)='(.*)'$/m.exec(unpacked(String(packed))) ?? [];
     const env = { PATH: [folder, "/usr/local/bin", process.env.PATH].join(delimiter), SHLVL: "1" };
     const options = { input: unpacked(inner), cwd: folder, env, encoding: "utf8", stdio: "pipe" } as const;
     return execFileSync("bash", ["-s", "--", action ?? ""], options);

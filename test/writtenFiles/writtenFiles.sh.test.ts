@@ -51,5 +51,5 @@ describe("conflict", () => {
 });
 
 function writesFiles(file: string): boolean {
-    return /\b(write|put)_file\b/.test(scriptText(file));
+    return /\b(ensure|update|put)_file\b/.test(scriptText(file));
 }

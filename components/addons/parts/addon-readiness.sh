@@ -20,7 +20,7 @@ wait_for_changed_addons() {
         "probably an invalid setting, or an image that cannot be pulled" \
         "see \`kubectl --namespace $namespace describe $kind/$name\` and the logs of its pods; fix or revert the change, then run \`pulumi up\` again"
   done <<<"$workloads"
-  write_file "$checked_addons" 0644 "$(cut -d' ' -f1 <<<"$workloads")" || true
+  ensure_file "$checked_addons" 0644 "$(cut -d' ' -f1 <<<"$workloads")"
 }
 
 # Prints the DaemonSets and Deployments applied by kubeadm or pulumi-kubeadm. kube-proxy comes first, because the others

@@ -26,7 +26,7 @@ place_certificates() {
 }
 
 place_unit() {
-  write_file "$unit_file" 0644 "$ETCD_UNIT" || true
+  ensure_file "$unit_file" 0644 "$ETCD_UNIT"
   systemctl daemon-reload
   systemctl enable --quiet etcd
 }

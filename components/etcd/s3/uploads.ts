@@ -65,8 +65,6 @@ export function uploadCommand(machine: string, destination: Destination, key: st
         ACCESS_KEY_ID: login?.accessKeyId ?? "",
         SECRET_ACCESS_KEY: login?.secretAccessKey ?? "",
         KEY: key,
-        // A dummy value: aws-api.sh requires an SSM parameter name, but the upload script never calls SSM.
-        PARAMETER: "none",
     };
     const step = throughProxy(destination.proxy, { script: upload, values });
     return `#!/usr/bin/env bash\n${step.script.render(step.values)}`;

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # Functions that let an EC2 instance query the instance metadata service and call AWS APIs with its IAM role.
 # The endpoints can be overridden with the same environment variables as in the AWS SDKs.
-: "${PARAMETER:?}"
 
 readonly metadata_endpoint=${AWS_EC2_METADATA_SERVICE_ENDPOINT:-http://169.254.169.254}
 
@@ -37,18 +36,19 @@ parameter_store() {
     --header "Content-Type: application/x-amz-json-1.1" --header "X-Amz-Target: AmazonSSM.$1"
 }
 
+# get_parameter NAME: prints the value of an SSM parameter.
 get_parameter() {
   local answer
-  answer=$(parameter_store GetParameter "{\"Name\":\"$PARAMETER\",\"WithDecryption\":true}") || {
+  answer=$(parameter_store GetParameter "{\"Name\":\"$1\",\"WithDecryption\":true}") || {
     echo "$answer"
     return 1
   }
   json_field Value <<<"$answer"
 }
 
-# put_parameter VALUE: stores the value in the SSM parameter $PARAMETER, encrypted.
+# put_parameter NAME VALUE: stores the value in an SSM parameter, encrypted.
 put_parameter() {
-  parameter_store PutParameter "{\"Name\":\"$PARAMETER\",\"Type\":\"SecureString\",\"Overwrite\":true,\"Value\":\"$1\"}"
+  parameter_store PutParameter "{\"Name\":\"$1\",\"Type\":\"SecureString\",\"Overwrite\":true,\"Value\":\"$2\"}"
 }
 
 # option NAME VALUE: prints a line for curl's --config, which keeps the value off the command line.

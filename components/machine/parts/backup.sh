@@ -11,8 +11,8 @@ readonly snapshot_unit=pulumi-kubeadm-etcd-snapshot
 install_backup() {
   install_etcd_programs etcdctl etcdutl
   install -d -m 0700 /var/lib/pulumi-kubeadm/etcd-snapshots
-  write_file "$snapshot_command" 0755 "$SNAPSHOT_SCRIPT" || true
-  write_file "$snapshot_command.conf" 0644 "$(snapshot_settings "$@")" || true
+  ensure_file "$snapshot_command" 0755 "$SNAPSHOT_SCRIPT"
+  ensure_file "$snapshot_command.conf" 0644 "$(snapshot_settings "$@")"
   if [[ -z $SNAPSHOT_CALENDAR ]]; then
     disable_schedule
     return

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # Prepended to every script: strict mode, progress lines, waits with timeouts, and failure reports.
-# Changing the code here replaces AWS nodes, because it is part of their user data.
-# Comment lines are safe to edit, because they are stripped from the user data.
+# It is part of the user data of AWS pools, whose size is limited.
 set -o errexit -o errtrace -o nounset -o pipefail
 : "${NODE:?}"
 # Make commands print in English, because the scripts parse their output.
@@ -37,7 +36,7 @@ report() {
     echo "  seen:    $1"
     echo "  cause:   $2"
     echo "  repair:  $3"
-    echo "  next up: resumes at this step, and skips completed steps"
+    echo "  retry:   \`pulumi up\` resumes at this step, and skips completed steps"
     if [[ -s $log_file ]]; then
       echo "  last lines of $log_file:"
       tail -n 25 "$log_file" | cut -c1-300 | sed 's/^/    /'
@@ -70,8 +69,13 @@ journal_tail() {
   journalctl --unit "$1" --no-pager --lines 3 --output cat | cut -c1-300 || true
 }
 
-# write_file PATH MODE TEXT: writes the file if its content differs. Returns 0 if it changed the file, otherwise 1.
-write_file() {
+# ensure_file PATH MODE TEXT: writes the file if its content differs.
+ensure_file() {
+  update_file "$@" || true
+}
+
+# update_file PATH MODE TEXT: like ensure_file, but returns 1 if the file already had this content.
+update_file() {
   [[ -e $1 && $(<"$1") == "$3" ]] && return 1
   put_file "$@"
 }

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Connects from the user's computer to a machine over SSH, through the bastion $OVER if set. Host keys are pinned.
+# Connects from the user's computer to a machine over SSH, through the login $BASTION if set. Host keys are pinned.
 # Scripts that include this file also run on macOS: use only bash 3.2 and the options of BSD tools.
 # If LOGIN_KEY is empty, ssh uses the user's SSH agent for the machine and the bastion. Agent forwarding is off.
-: "${LOGIN:?}" "${LOGIN_KEY?}" "${KNOWN_HOSTS:?}" "${OVER?}" "${OVER_KEY?}"
+: "${LOGIN:?}" "${LOGIN_KEY?}" "${KNOWN_HOSTS:?}" "${BASTION?}" "${BASTION_KEY?}"
 
 # on_machine COMMAND: runs the command on the machine, with file descriptor 3 as its stdin. To keep the private keys off
 # the disk, they are piped into a temporary ssh-agent. Do not replace the pipes with here-strings, which bash before 5.1
@@ -15,8 +15,8 @@ on_machine() (
     -o LogLevel=ERROR -o StrictHostKeyChecking=yes -o GlobalKnownHostsFile=none
     -o UserKnownHostsFile="$folder/known_hosts")
   [[ -n $LOGIN_KEY ]] || options+=(-o IdentityFile=none -o ForwardAgent=no)
-  if [[ -n $OVER ]]; then
-    options+=(-o "ProxyCommand=ssh ${options[*]} -W %h:%p $OVER")
+  if [[ -n $BASTION ]]; then
+    options+=(-o "ProxyCommand=ssh ${options[*]} -W %h:%p $BASTION")
   fi
   if [[ -z $LOGIN_KEY ]]; then
     require_agent || exit
@@ -35,7 +35,7 @@ on_machine() (
 # Clears the ERR trap, because it is no failure if ssh exits without reading all of its input.
 keys_and_input() {
   trap - ERR
-  printf '%s\0' "$LOGIN_KEY" "${OVER_KEY:-$LOGIN_KEY}" && cat <&3
+  printf '%s\0' "$LOGIN_KEY" "${BASTION_KEY:-$LOGIN_KEY}" && cat <&3
 }
 
 # Returns 1 if the SSH agent is missing, locked or empty. Without this check, ssh would exit with 255, and the machine

@@ -4,8 +4,8 @@
 # write_units UNIT SERVICE TIMER: writes both unit files. Returns 0 if either changed.
 write_units() {
   local changed=no
-  if write_file "/etc/systemd/system/$1.service" 0644 "$2"; then changed=yes; fi
-  if write_file "/etc/systemd/system/$1.timer" 0644 "$3"; then changed=yes; fi
+  if update_file "/etc/systemd/system/$1.service" 0644 "$2"; then changed=yes; fi
+  if update_file "/etc/systemd/system/$1.timer" 0644 "$3"; then changed=yes; fi
   [[ $changed == yes ]]
 }
 

@@ -11,9 +11,9 @@ place_containerd_settings() {
   rm --recursive --force "$new"
   install --directory "$containerd_settings" "$new"
   for index in "${!CONTAINERD_SETTINGS[@]}"; do
-    write_file "$new/$index.toml" 0600 "${CONTAINERD_SETTINGS[index]}"
+    put_file "$new/$index.toml" 0600 "${CONTAINERD_SETTINGS[index]}"
   done
-  [[ -z $CONTAINERD_ENVIRONMENT ]] || write_file "$new/environment" 0600 "$CONTAINERD_ENVIRONMENT"
+  [[ -z $CONTAINERD_ENVIRONMENT ]] || put_file "$new/environment" 0600 "$CONTAINERD_ENVIRONMENT"
   [[ ${#CONTAINERD_SETTINGS[@]} == 0 ]] || check_containerd_settings "$new"
   if [[ $(all_settings "$containerd_settings") != "$(all_settings "$new")" ]]; then
     [[ -e $containerd_settings.before ]] || mv "$containerd_settings" "$containerd_settings.before"

@@ -17,8 +17,8 @@ install_containerd() {
   place_registry_mirrors
   place_containerd_settings
   if [[ -e $containerd_settings.before ]]; then changed=true; fi
-  if write_file /etc/containerd/config.toml 0644 "$(containerd_config "/etc/containerd/conf.d/*.toml" "$containerd_settings/*.toml")"; then changed=true; fi
-  if write_file /etc/systemd/system/containerd.service 0644 "$(containerd_unit)"; then
+  if update_file /etc/containerd/config.toml 0644 "$(containerd_config "/etc/containerd/conf.d/*.toml" "$containerd_settings/*.toml")"; then changed=true; fi
+  if update_file /etc/systemd/system/containerd.service 0644 "$(containerd_unit)"; then
     changed=true
     systemctl daemon-reload
   fi
@@ -29,7 +29,7 @@ install_containerd() {
   wait_for 60 "containerd's socket" test -S /run/containerd/containerd.sock ||
     fail "containerd is not running" "see journalctl -u containerd" "fix the reported error"
   rm --recursive --force "$containerd_settings.before"
-  write_file "$containerd_record" 0644 "$(for_each_part download)" || true
+  ensure_file "$containerd_record" 0644 "$(for_each_part download)"
 }
 
 # Whether the configured versions of containerd, runc and the CNI plugins are installed.
@@ -58,7 +58,7 @@ place_registry_mirrors() {
     file=$(mirror_file "${REGISTRIES[index]}")
     [[ ! -e $file ]] || is_our_mirror "$file" ||
       fail "$file already exists" "pulumi-kubeadm did not write the file" "remove ${REGISTRIES[index]} from registryMirrors, or delete the file"
-    write_file "$file" 0644 "$mirror_mark"$'\n\n'"${REGISTRY_HOSTS[index]}" || true
+    ensure_file "$file" 0644 "$mirror_mark"$'\n\n'"${REGISTRY_HOSTS[index]}"
   done
 }
 

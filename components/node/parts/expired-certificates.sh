@@ -14,7 +14,7 @@ renew_expired_certificates() {
   local output
   if [[ -n $ETCD_CLIENT_CERTIFICATE ]] && ! x509 -checkend 0 -in "$etcd_client" >/dev/null; then
     phase "replacing the expired etcd client certificate"
-    write_file "$etcd_client" 0644 "$ETCD_CLIENT_CERTIFICATE" || true
+    ensure_file "$etcd_client" 0644 "$ETCD_CLIENT_CERTIFICATE"
   fi
   [[ -n $(certificates_expiring_within 0) ]] || return 0
   phase "renewing expired certificates"

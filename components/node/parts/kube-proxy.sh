@@ -51,11 +51,11 @@ is_older() {
 # rules after it starts. The user's patches override this patch.
 write_rules_probe() {
   local probe='exec: {command: [nft, list, chain, ip, kube-proxy, services]}, timeoutSeconds: 30'
-  write_file "$patches_folder/kubeproxydaemonset#own+strategic.yaml" 0600 "spec:
+  ensure_file "$patches_folder/kubeproxydaemonset#own+strategic.yaml" 0600 "spec:
   template:
     spec:
       containers:
       - name: kube-proxy
         startupProbe: {$probe, periodSeconds: 2, failureThreshold: 1000000}
-        livenessProbe: {$probe, periodSeconds: 5, failureThreshold: 1}" || true
+        livenessProbe: {$probe, periodSeconds: 5, failureThreshold: 1}"
 }

@@ -69,7 +69,7 @@ place_files() {
   rm --recursive --force "$patches_folder"
   install -d -m 0700 "$patches_folder"
   for index in "${!FILE_PATHS[@]}"; do
-    write_file "/etc/kubernetes/${FILE_PATHS[index]}" "${FILE_MODES[index]}" "${FILE_CONTENTS[index]}" || true
+    ensure_file "/etc/kubernetes/${FILE_PATHS[index]}" "${FILE_MODES[index]}" "${FILE_CONTENTS[index]}"
   done
   if uses_cgroup_v1; then
     echo 'failCgroupV1: false' >"$patches_folder/kubeletconfiguration9+strategic.yaml"

@@ -16,7 +16,7 @@ reconcile_kubelet() {
   back_up_kubelet
   before=$(kubelet_state)
   install_programs kubelet
-  install_kubelet_unit || true
+  install_kubelet_unit
   # Wait for the Node object, which the next kubeadm command reads. It may not exist yet just after `kubeadm join`.
   wait_for 120 "the kubelet to register its Node" own_node || true
   kubeadm upgrade node phase kubelet-config --patches "$patches_folder" >>"$log_file" 2>&1 || explain_kubeadm

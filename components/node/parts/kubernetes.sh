@@ -20,10 +20,10 @@ has_program() {
   [[ -x /usr/local/bin/$1 && $(cat "/usr/local/lib/pulumi-kubeadm/$1" 2>/dev/null) == "$KUBERNETES_VERSION" ]]
 }
 
-# Returns 0 if the unit file changed.
 install_kubelet_unit() {
-  write_file /etc/systemd/system/kubelet.service 0644 "$(kubelet_unit)" || return 1
-  systemctl daemon-reload
+  if update_file /etc/systemd/system/kubelet.service 0644 "$(kubelet_unit)"; then
+    systemctl daemon-reload
+  fi
 }
 
 kubelet_unit() {

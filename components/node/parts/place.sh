@@ -14,7 +14,7 @@ is_in_same_place() {
 
 # Whether this Node is still in the stack configuration and no replacement has joined. Such a Node must not be removed.
 # Always false outside AWS, where a replacement reuses the Node's name.
-is_newest_in_configured_place() {
+is_configured_and_not_replaced() {
   local places names name last=""
   has_name_suffix && is_this_machine || return 1
   places=$(kubectl --namespace kube-system get configmap pulumi-kubeadm --output 'jsonpath={.data.places}') ||

@@ -12,7 +12,7 @@ rotate_keys() {
   if [[ $ROLE == control-plane ]]; then
     rotate_control_plane
   else
-    write_file "$pki/ca.crt" 0644 "$CA_BUNDLE" || true
+    ensure_file "$pki/ca.crt" 0644 "$CA_BUNDLE"
   fi
   if ! trusts_bundle kubelet; then
     back_up_kubelet

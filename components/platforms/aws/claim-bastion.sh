@@ -22,7 +22,7 @@ main() {
   ((${#problems[@]} == 0)) || fail "$(printf '%s; ' "${problems[@]}")" \
     "a bastion needs these tools, and can serve only one cluster, because it holds that cluster's kubectl version and restore records" \
     "install what is missing, set awsBastion to another machine, or remove $owner on the bastion if that cluster no longer exists"
-  write_file "$owner" 0644 "$CLUSTER" || true
+  ensure_file "$owner" 0644 "$CLUSTER"
 }
 
 main "$@" </dev/null

@@ -12,7 +12,7 @@ main() {
     remove
     return
   fi
-  if write_file "$program" 0755 "$JOIN_TOKEN"; then changed=yes; fi
+  if update_file "$program" 0755 "$JOIN_TOKEN"; then changed=yes; fi
   if write_units "$unit" "$(service)" "$(timer)"; then changed=yes; fi
   if [[ $changed == yes ]] || ! systemctl is-active --quiet "$unit.timer"; then
     phase "enabling the timer that publishes join tokens"

@@ -15,7 +15,7 @@ main() {
   phase "publishing a new join token"
   token=$(kubeadm token generate)
   mint_token "${token%.*}" "${token#*.}" "machines that join by themselves" "$label: self-join"
-  put_parameter "$token" >/dev/null || {
+  put_parameter "$PARAMETER" "$token" >/dev/null || {
     revoke "bootstrap-token-${token%.*}"
     fail "the token could not be written to the SSM parameter $PARAMETER" "see the response above; the control plane's IAM role lacks permission, or SSM is unreachable" \
       "check that the role allows ssm:PutParameter, and that the SSM endpoint is reachable"

@@ -26,8 +26,9 @@ main() {
   fi
   [[ -z $claimed_by || $claimed_by == "$CLUSTER" ]] || refuse_claimed_machine
   [[ $claimed_as == "$IDENTITY" && $claimed_for == "$NODE" ]] || take_machine
-  write_file "$records/keeps-its-name" 0755 "$NAME_CHECK" || true
-  write_file "$kubelet_settings" 0644 $'[Service]\nExecCondition='"$records/keeps-its-name" || true
+  # NAME_CHECK is refuse-if-replaced.sh. Existing machines have it at this path, where take-over.sh looks for it.
+  ensure_file "$records/keeps-its-name" 0755 "$NAME_CHECK"
+  ensure_file "$kubelet_settings" 0644 $'[Service]\nExecCondition='"$records/keeps-its-name"
 }
 
 refuse_claimed_machine() {

@@ -25,7 +25,7 @@ const claimMachine = new Script(
     "keepalived.sh",
 );
 const takeOverMachine = claimMachine.with("take-over.sh");
-const nameCheck = readScript("components/platforms/hosts/keeps-its-name.sh").trimEnd();
+const nameCheck = readScript("components/platforms/hosts/refuse-if-replaced.sh").trimEnd();
 
 /** A machine's SSH settings as Pulumi inputs, which may be unknown until the machine is created. */
 export type HostInputs = {
@@ -281,7 +281,7 @@ class HostMachine extends pulumi.ComponentResource {
                     values: {
                         NODE: node,
                         MAY_BE_BOOTING: mayBeBooting,
-                        CLAIM: pulumi.all([cluster, identityText, address]).apply(([text, own, ip]) =>
+                        REMOTE_SCRIPT: pulumi.all([cluster, identityText, address]).apply(([text, own, ip]) =>
                             script.pack({
                                 NODE: node,
                                 CLUSTER: text,

@@ -87,7 +87,7 @@ describe("a Cluster on a platform that provides the load balancer", () => {
         const { engine: other } = await make({}, { origin: "1: a.db", snapshot: { ...noSnapshot, file: "a.db" } });
 
         const { inputs } = await other.resource("dev-snapshot");
-        assert.match(String(inputs.stdin), /^OVER='admin@198\.51\.100\.1 of machines-bastion'$/m);
+        assert.match(String(inputs.stdin), /^BASTION='admin@198\.51\.100\.1 of machines-bastion'$/m);
         assert.match(
             String(inputs.stdin),
             /^KNOWN_HOSTS='.* public openssh machines-control-plane-1-host-key\n.* public openssh machines-bastion-host-key'$/m,
@@ -108,7 +108,7 @@ describe("a Cluster on a platform that provides the load balancer", () => {
                 "admin@10.0.0.1 of machines-worker-1",
         );
         const { inputs } = await other.resource("dev-snapshot");
-        assert.match(String(inputs.stdin), /^OVER_KEY='-----BEGIN OPENSSH/m);
+        assert.match(String(inputs.stdin), /^BASTION_KEY='-----BEGIN OPENSSH/m);
         assert.match(String(inputs.stdin), /^LOGIN_KEY='private openssh machines-login/m);
         const kubectl = await other.resource("dev-kubectl");
         assert.deepEqual(kubectl.inputs.triggers, [existingBastion.awsBastion.hostKey]);

@@ -9,8 +9,8 @@ const values = {
     LOGIN: "admin@10.0.0.11",
     LOGIN_KEY: "the login key",
     KNOWN_HOSTS: "10.0.0.11 ssh-ed25519 AAAA",
-    OVER: "",
-    OVER_KEY: "",
+    BASTION: "",
+    BASTION_KEY: "",
 };
 
 describe("send-snapshot.sh", () => {
@@ -47,7 +47,7 @@ describe("send-snapshot.sh", () => {
         const run = node.run(send, {
             ...values,
             KNOWN_HOSTS: "10.0.0.11 ssh-ed25519 AAAA\n198.51.100.7 ssh-ed25519 BBBB",
-            OVER: "admin@198.51.100.7",
+            BASTION: "admin@198.51.100.7",
         });
 
         assert.equal(run.stderr, "");
@@ -59,7 +59,7 @@ describe("send-snapshot.sh", () => {
     });
 
     it("connects through a bastion with a key of its own", () => {
-        node.run(send, { ...values, OVER: "ops@198.51.100.7", OVER_KEY: "the bastion's key" });
+        node.run(send, { ...values, BASTION: "ops@198.51.100.7", BASTION_KEY: "the bastion's key" });
 
         assert.equal(node.inputs(), "the login key\nthe bastion's key\nwhat etcd knew");
         assert.doesNotMatch(node.calls().join("\n"), /bastion's key/);

@@ -31,7 +31,7 @@ describe("a proxy", () => {
         const engine = await mockCluster({ httpProxy, ...onHosts });
         const stdin = (step: string) => scriptOf(engine, step);
 
-        const [, packed = ""] = /^CLAIM='(.*)'$/m.exec(await stdin("load-balancer-address")) ?? [];
+        const [, packed = ""] = /^REMOTE_SCRIPT='(.*)'$/m.exec(await stdin("load-balancer-address")) ?? [];
 
         assert.match(gunzipSync(Buffer.from(packed, "base64")).toString(), /^PROXY_URL=/m);
         assert.match(await stdin("worker-1-settle"), /^NO_PROXY="localhost,.*,10\.0\.0\.99,10\.0\.0\.4"'$/m);

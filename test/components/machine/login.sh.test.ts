@@ -40,7 +40,7 @@ describe("logins with a stored key and this computer's OpenSSH", () => {
     }
 
     it("pass a bastion that has another key", async () => {
-        const result = await run({ OVER: loginAt(bastion), OVER_KEY: bastionKey.private, REMOTE_COMMAND: "cat" });
+        const result = await run({ BASTION: loginAt(bastion), BASTION_KEY: bastionKey.private, REMOTE_COMMAND: "cat" });
 
         assert.deepEqual(result, { exitCode: 0, all: "the input" });
         assert.deepEqual([bastion.forwarded, machine.commands], [[`127.0.0.1:${machine.port}`], ["cat"]]);
@@ -113,8 +113,8 @@ describe("logins with a stored key and this computer's OpenSSH", () => {
             LOGIN: loginAt(machine),
             LOGIN_KEY: machineKey.private,
             KNOWN_HOSTS: [machine, bastion].map(({ port, hostKey }) => `[127.0.0.1]:${port} ${hostKey}`).join("\n"),
-            OVER: "",
-            OVER_KEY: "",
+            BASTION: "",
+            BASTION_KEY: "",
             ...values,
         });
         writeFileSync(inputFile, text);

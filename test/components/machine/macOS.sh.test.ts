@@ -31,7 +31,7 @@ const newerSyntax: Readonly<Record<string, RegExp>> = {
     "|&, &>> or ;&": /\|&|&>>|;&/,
     "the test -v": /\[\[ (! )?-v /,
     "empty arrays, which are unset under nounset": /=\(\)/,
-    "secrets in here-strings, which are temporary files": /<<<"\$\{?(\w*KEY|CLAIM|QUESTION|REMOTE_INPUT)/,
+    "secrets in here-strings, which are temporary files": /<<<"\$\{?(\w*KEY|REMOTE_SCRIPT|REMOTE_INPUT)/,
 };
 
 const login = {
@@ -39,8 +39,8 @@ const login = {
     LOGIN: "ops@10.0.0.21",
     LOGIN_KEY: "the login key",
     KNOWN_HOSTS: "10.0.0.21 ssh-ed25519 AAAA",
-    OVER: "ops@198.51.100.7",
-    OVER_KEY: "the bastion key",
+    BASTION: "ops@198.51.100.7",
+    BASTION_KEY: "the bastion key",
 };
 
 describe("the scripts for the operator's computer, on macOS", () => {
@@ -128,7 +128,7 @@ describe("the scripts for the operator's computer, on macOS", () => {
     it("wait for a machine to boot", () => {
         install("ssh", '[ -e "$LOG/up" ] || { echo >"$LOG/up"; echo refused >&2; exit 255; }; cat');
 
-        assert.deepEqual(run("over-ssh", { CLAIM: "the script", MAY_BE_BOOTING: false }, "create"), {
+        assert.deepEqual(run("over-ssh", { REMOTE_SCRIPT: "the script", MAY_BE_BOOTING: false }, "create"), {
             status: 0,
             stdout: "",
             stderr: "worker-1: waiting up to 300 s for sshd to answer; last seen: refused\nthe script\n",
@@ -157,7 +157,7 @@ describe("the scripts for the operator's computer, on macOS", () => {
         it(`print only the output of a read-only script when ssh exits with ${status}`, () => {
             install("ssh", `cat; exit ${status}`);
 
-            const result = run("ask-machine", { QUESTION: "the question" });
+            const result = run("ask-machine", { REMOTE_SCRIPT: "the question" });
 
             assert.deepEqual(result, { status: 0, stdout: "the question\n", stderr: "" });
         });
@@ -192,14 +192,14 @@ describe("the scripts for the operator's computer, on macOS", () => {
             install("ssh", "cat");
             mkdirSync(join(folder, name));
 
-            assert.equal(run("ask-machine", { QUESTION: "the question" }, "", name).stdout, "the question\n");
+            assert.equal(run("ask-machine", { REMOTE_SCRIPT: "the question" }, "", name).stdout, "the question\n");
             assert.match(logged("socket"), /^\/tmp\/pulumi-kubeadm\.\w+\/agent\n$/);
             assert.equal(existsSync(dirname(logged("socket"))), false);
         });
     }
 
     function overSsh(action: string): Run {
-        return run("over-ssh", { CLAIM: "the script" }, action);
+        return run("over-ssh", { REMOTE_SCRIPT: "the script" }, action);
     }
 
     function sendSnapshot(): Run {

@@ -126,12 +126,12 @@ describe("over-ssh.sh", () => {
             script,
             {
                 NODE: "worker-1",
-                CLAIM: "the claim",
+                REMOTE_SCRIPT: "the claim",
                 LOGIN: login,
                 LOGIN_KEY: "the key",
                 KNOWN_HOSTS: "10.0.0.21 ssh-ed25519 AAAA",
-                OVER: "",
-                OVER_KEY: "",
+                BASTION: "",
+                BASTION_KEY: "",
             },
             action,
         );

@@ -126,7 +126,7 @@ describe("the scripts of the program", () => {
             "prelude.sh",
             "http-proxy.sh",
             "etcd-snapshot.sh",
-            "keeps-its-name.sh",
+            "refuse-if-replaced.sh",
             ...Object.values(optionalParts).flat(),
             ...scriptFiles().flat(),
         ]);

@@ -41,7 +41,7 @@ describe("logins with an SSH agent", () => {
     it("run a script's command through a bastion", async () => {
         add(key.private);
 
-        const output = await run("run-on-machine", { OVER: login(), REMOTE_COMMAND: "cat", REMOTE_INPUT: "hello" });
+        const output = await run("run-on-machine", { BASTION: login(), REMOTE_COMMAND: "cat", REMOTE_INPUT: "hello" });
 
         assert.deepEqual([output, server.logins], ["0 hello", 2]);
     });
@@ -64,7 +64,7 @@ describe("logins with an SSH agent", () => {
         add(keyPair().private);
 
         assert.match(await remove(), /^97 [^]*agent lacks the key/);
-        assert.match(await remove({ OVER: login() }), /^97 [^]*agent lacks the key/);
+        assert.match(await remove({ BASTION: login() }), /^97 [^]*agent lacks the key/);
     });
 
     it("skip the cleanup of a dead machine", async () => {
@@ -110,7 +110,7 @@ describe("logins with an SSH agent", () => {
     }
 
     function remove(values: Record<string, string> = {}): Promise<string> {
-        return run("over-ssh", { CLAIM: "unused", ...values });
+        return run("over-ssh", { REMOTE_SCRIPT: "unused", ...values });
     }
 
     /** Runs a script with the argument `delete`, and returns its exit code and output. */
@@ -120,8 +120,8 @@ describe("logins with an SSH agent", () => {
             LOGIN: login(),
             LOGIN_KEY: "",
             KNOWN_HOSTS: `[127.0.0.1]:${server.port} ${server.hostKey}`,
-            OVER: "",
-            OVER_KEY: "",
+            BASTION: "",
+            BASTION_KEY: "",
             ...values,
         });
         const { exitCode, all } = await execa("bash", ["--norc", "-s", "delete"], { input, all: true, reject: false });

@@ -25,7 +25,7 @@ describe("the sysctls step", () => {
         assert.match(String(inputs.update), /bash -s -- update$/);
         assert.deepEqual(options.ignoreChanges, []);
         assert.deepEqual(inputs.triggers, ["stdout of machines-worker-1"]);
-        const [, claim = ""] = /^CLAIM='(.*)'$/m.exec(String(inputs.stdin)) ?? [];
+        const [, claim = ""] = /^REMOTE_SCRIPT='(.*)'$/m.exec(String(inputs.stdin)) ?? [];
         const script = gunzipSync(Buffer.from(claim, "base64")).toString();
         assert.match(script, /^PARAMETERS=\('vm\.max_map_count=262144'\)\nPREPARED='worker-1-prepare-id'$/m);
     });

@@ -25,7 +25,9 @@ describe("uploads of snapshots", () => {
         const engine = await mockCluster({ ...toS3, etcdSnapshotsReadLogin, etcdSnapshotsKey: key });
 
         const { inputs } = await engine.resource("control-plane-1-upload");
-        const script = gunzipSync(Buffer.from(/^CLAIM='(.*)'$/m.exec(String(inputs.stdin))?.[1] ?? "", "base64"));
+        const script = gunzipSync(
+            Buffer.from(/^REMOTE_SCRIPT='(.*)'$/m.exec(String(inputs.stdin))?.[1] ?? "", "base64"),
+        );
         assert.deepEqual(
             [key, "writer", "reader"].filter((each) => script.includes(each)),
             [key, "writer"],

@@ -70,13 +70,13 @@ function connect(
     node.stub("ssh", [...stages, 'cat >>"$LOG/sent"; cp "$LOG/sent" "$LOG/inputs"'].join("\n"));
     const script = programScript("over-ssh").render({
         NODE: "worker-1",
-        CLAIM: "the claim",
+        REMOTE_SCRIPT: "the claim",
         MAY_BE_BOOTING: mayBeBooting,
         LOGIN: "admin@10.0.0.21",
         LOGIN_KEY: "the key",
         KNOWN_HOSTS: "10.0.0.21 ssh-ed25519 AAAA",
-        OVER: "",
-        OVER_KEY: "",
+        BASTION: "",
+        BASTION_KEY: "",
     });
     const { status, stderr } = node.run(
         { render: () => `sleep() { echo $((SECONDS += $1)) >clock; }\n${script}` },

@@ -23,7 +23,7 @@ describe("the prelude of all scripts", () => {
             "  seen:    no answer",
             "  cause:   a firewall",
             "  repair:  open port 6443",
-            "  next up: resumes at this step, and skips completed steps",
+            "  retry:   `pulumi up` resumes at this step, and skips completed steps",
         ]);
         assert.equal(run.stdout, "worker-1: joining\n");
         assert.equal(run.status, 97);
@@ -99,7 +99,7 @@ describe("the prelude of all scripts", () => {
 
     it("writes a file, and returns whether it changed", () => {
         const node = fakeNode();
-        const twice = "for text in a a b; do write_file /etc/x/y.conf 0600 $text && echo changed || echo same; done";
+        const twice = "for text in a a b; do update_file /etc/x/y.conf 0600 $text && echo changed || echo same; done";
 
         const run = node.run(script(twice), { NODE: "worker-1" });
 
@@ -112,7 +112,7 @@ describe("the prelude of all scripts", () => {
         node.write("/etc/y.conf", "as before\n");
         node.stub("install", 'echo half >"${!#}"; exit 1');
 
-        const run = node.run(script("write_file /etc/y.conf 0644 changed || true; echo not reached"), {
+        const run = node.run(script("ensure_file /etc/y.conf 0644 changed; echo not reached"), {
             NODE: "worker-1",
         });
 

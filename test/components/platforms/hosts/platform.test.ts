@@ -54,7 +54,7 @@ describe("an existing machine", () => {
         });
         assert.deepEqual(await valueOf(pulumi.output(platform.admin.connection)), way);
         const { stdin } = (await claimOf(engine, "worker-1")).inputs;
-        assert.match(String(stdin), /^OVER='root@10\.0\.0\.1'$/m);
+        assert.match(String(stdin), /^BASTION='root@10\.0\.0\.1'$/m);
     });
 
     it("is expected to accept the first login", async () => {

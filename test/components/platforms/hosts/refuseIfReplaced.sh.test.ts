@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { type FakeNode, fakeNode, type Run } from "../../../support/fakeNode";
 import { scriptText } from "../../../support/programScripts";
 
-const text = scriptText("keeps-its-name.sh");
+const text = scriptText("refuse-if-replaced.sh");
 const mark = "/etc/kubernetes/pulumi-kubeadm/member";
 const identity = "10.0.0.11 ssh-ed25519 AAAA/b+c=";
 
-describe("keeps-its-name.sh", () => {
+describe("refuse-if-replaced.sh", () => {
     let node: FakeNode;
 
     beforeEach(() => {
