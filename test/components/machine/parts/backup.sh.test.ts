@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { backupValues } from "../../../../components/etcd/backup";
-import { quote } from "../../../../components/machine/script";
+import { assignments } from "../../../../components/machine/script";
 import { type FakeNode, fakeNode, type Run } from "../../../support/fakeNode";
 import { scriptText } from "../../../support/programScripts";
 
@@ -121,10 +121,9 @@ describe("backup.sh", () => {
 
 function rendered(snapshots: { every: string; keep: number }, last: string): string {
     const values = { ...backupValues(snapshots), NODE: "control-plane-1", MIRROR: mirror, MIRROR_STAYS: "true" };
-    const assignments = Object.entries(values).map(([name, value]) => `${name}=${quote(value)}`);
     const parts = ["prelude.sh", "download.sh", "etcd-tools.sh", "timer.sh"].map(text);
     return [
-        ...assignments,
+        ...assignments(values),
         `DOWNLOADS=('etcd amd64 ${release} - -')`,
         ...parts,
         "log_file=log",
