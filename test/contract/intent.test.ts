@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
-import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { pendingChanges } from "../../cli/commands/repair/pendingChanges";
 import { nameOf, type Preview, readPreview } from "../../cli/review/preview";
 import { intentOnlyEnvironment, replaceEnvironment } from "../../components/machine/intent";
-import { copyOfProgram } from "../support/earlierRelease";
-import { isPart, scriptNames, scriptPath } from "../support/programScripts";
+import { scriptPath } from "../support/programScripts";
+import { newWords, rewordedProgram } from "../support/rewordedProgram";
 import { requireEngine } from "./support/requireEngine";
 import { StandInStack } from "./support/standInStack";
 
@@ -18,7 +18,6 @@ const config = {
     awsAllowedCidrs: ["203.0.113.7/32"],
     workerPools: { batch: { autoscaling: { min: 1, max: 3 } } },
 };
-const newWords = "a reworded message";
 
 describe("a release that rewords every script @ci", () => {
     let stack: StandInStack | undefined;
@@ -27,13 +26,10 @@ describe("a release that rewords every script @ci", () => {
 
     before(function () {
         requireEngine(this);
-        program = copyOfProgram();
+        program = rewordedProgram();
         stack = new StandInStack(["aws", "command"]);
         stack.honorReplaceOnChanges();
         stack.up(config);
-        for (const file of scriptNames().filter((name) => name === "prelude.sh" || !isPart(name))) {
-            appendFileSync(join(program, scriptPath(file)), `: "${newWords}"\n`);
-        }
         stack.program = program;
     });
 

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, symlinkSync } from "node:fs";
+import { mkdtempSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -25,18 +25,6 @@ export function programOf(commit: string, hook: Mocha.Context): string {
     const folder = mkdtempSync(join(tmpdir(), "earlier-release-"));
     const input = execFileSync("git", ["archive", commit], { cwd: project, maxBuffer: 1 << 28 });
     execFileSync("tar", ["--extract", "--directory", folder], { input });
-    symlinkSync(join(project, "node_modules"), join(folder, "node_modules"));
-    return folder;
-}
-
-/** Copies the current program into a new folder, in which a test can edit it. */
-export function copyOfProgram(): string {
-    const folder = mkdtempSync(join(tmpdir(), "next-release-"));
-    for (const name of "base cli components config scripts index.ts main.js package.json Pulumi.yaml tsconfig.json".split(
-        " ",
-    )) {
-        cpSync(join(project, name), join(folder, name), { recursive: true });
-    }
     symlinkSync(join(project, "node_modules"), join(folder, "node_modules"));
     return folder;
 }

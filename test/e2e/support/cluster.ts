@@ -114,9 +114,7 @@ export class LocalCluster {
     async upWith(folder: string): Promise<void> {
         // This writes the configuration to the stack's folder. `status` below writes the kubeconfig.
         await this.atLowPriority("pulumi", "stack", "init").succeeds();
-        const stack = ["--stack", this.stack, "--config-file", join(this.folder, `Pulumi.${this.stack}.yaml`)];
-        const flags = ["--yes", "--skip-preview", "--suppress-outputs", "--skip-plugin-pre-install", ...stack];
-        await run("pulumi", ["up", ...flags], { folder, environment: this.backendEnvironment() });
+        await this.pulumiIn(folder, "up", "--yes", "--skip-preview", "--suppress-outputs");
         await this.status();
     }
 
@@ -129,12 +127,21 @@ export class LocalCluster {
         return JSON.parse(stdout) as Review;
     }
 
-    /** "op name" of the steps that `pulumi preview --json` predicts. */
-    async predictedSteps(): Promise<string[]> {
-        const text = await this.atLowPriority("pulumi", "preview", "--json").succeeds();
+    /** "op name" of the steps that `pulumi preview --json` predicts, by default for this checkout's program. */
+    async predictedSteps(folder?: string): Promise<string[]> {
+        const text = await (folder === undefined
+            ? this.atLowPriority("pulumi", "preview", "--json").succeeds()
+            : this.pulumiIn(folder, "preview", "--json"));
         // The relevant part of Pulumi's apitype.PreviewDigest.
         const { steps } = JSON.parse(text) as { steps: readonly { op: string; urn: string }[] };
         return operationsOf(steps.map(({ op, urn }) => ({ op, name: nameOf(urn) })));
+    }
+
+    /** Runs Pulumi itself with the program in another folder, and the configuration that the CLI last wrote. */
+    private pulumiIn(folder: string, ...args: string[]): Promise<string> {
+        const stack = ["--stack", this.stack, "--config-file", join(this.folder, `Pulumi.${this.stack}.yaml`)];
+        const flags = ["--skip-plugin-pre-install", ...stack];
+        return run("pulumi", [...args, ...flags], { folder, environment: this.backendEnvironment() });
     }
 
     /** Starts the cluster once. A failed start is not retried. */

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { defaultKubernetes } from "../../../../base/kubernetes";
 import { lastRelease, programOf } from "../../../support/earlierRelease";
+import { rewordedProgram } from "../../../support/rewordedProgram";
 import { isSettled, underTraffic } from "../../support/change";
 import { controlPlanes } from "../../support/clusters";
 import { lines } from "../../support/command";
@@ -54,6 +55,21 @@ describe("the life cycle of a hardened cluster with three control planes and a w
         assert.deepEqual(await pods(), podsBefore);
         await kubeletsHave(from);
         assert.deepEqual(await cluster.predictedSteps(), []);
+    });
+
+    it("would rerun no step on a node in a release that rewords every script", async () => {
+        const next = rewordedProgram();
+
+        const steps = await cluster.predictedSteps(next).finally(() => {
+            rmSync(next, { recursive: true });
+        });
+
+        // Only steps that store a delete script are left.
+        assert.ok(steps.includes("update control-plane-1-admit"), steps.join("\n"));
+        assert.deepEqual(
+            steps.filter((step) => !/^update (machines-.*|.*-admit|.*-state-record)$|-worker-scripts$/.test(step)),
+            [],
+        );
     });
 
     it("would show even a brief cordon", async () => {
