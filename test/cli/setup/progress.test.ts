@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
-import { existsSync, writeFileSync } from "node:fs";
+import { readFileSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { mock } from "node:test";
+import { packageRoot } from "../../../base/packageRoot";
 import { costOf } from "../../../cli/setup/costs";
 import { nextEstimate, secondsLeft, steadyMinutes } from "../../../cli/setup/estimate";
 import { reportProgress, withProgress } from "../../../cli/setup/progress";
@@ -47,12 +48,29 @@ describe("the estimate of progress", () => {
         assert.equal(nextEstimate({ percent: 95, minutesLeft: 0 }, [task], 900).percent, 95);
     });
 
+    for (const [script, tasks] of [
+        ["build-toolchain.sh", "pulumi language-nodejs providers command"],
+        [
+            "build-mirror.sh",
+            "base kubernetes etcd coredns containerd runc cni-plugins cni-flannel flannel images archives shared",
+        ],
+    ] as const) {
+        it(`is within 15% of the documented time of ${script}`, () => {
+            const page = readFileSync(join(packageRoot, "docs", "measurements.md"), "utf8");
+            const minutes = Number(new RegExp(`^\\| .offline/${script}[^|]+\\| ([\\d.]+) min`, "m").exec(page)?.[1]);
+
+            const ratio = costOf(tasks.split(" ")).seconds / 60 / minutes;
+
+            assert.ok(Math.abs(ratio - 1) < 0.15, `the estimate is ${ratio} times the measurement`);
+        });
+    }
+
     it("finds the cost of a task by the longest known prefix of its name", () => {
         const tasks = ["pulumi-kubernetes", "pulumi-1", "pull-kube-proxy:v1.37.1", "constructor"];
 
         assert.deepEqual(
             tasks.map((task) => costOf([task]).seconds),
-            [150, 235, 5, 5],
+            [150, 330, 5, 5],
         );
     });
 });
@@ -79,7 +97,7 @@ describe("the display of progress", () => {
 
         const stderr = await stderrOf(() => withProgress(["pulumi-1", "kubernetes-1.37.1"], work));
 
-        assert.match(stderr, /^(40% done, about \d+ min left: kubernetes 1\.37\.1 \(200 of 2000 packages\)\n){2}$/);
+        assert.match(stderr, /^(34% done, about \d+ min left: kubernetes 1\.37\.1 \(200 of 2000 packages\)\n){2}$/);
     });
 
     it("leaves nothing behind, also after an error", async () => {
