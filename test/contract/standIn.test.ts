@@ -4,6 +4,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { keyPair } from "../support/keyPair";
 import { Plugin } from "./support/plugin";
 import { textAsset, unknown } from "./support/properties";
@@ -84,12 +85,16 @@ describe("the stand-in for the command plugin @ci, unlike the official one,", ()
     });
 
     it("kills a local command and its children at the resource's timeout", async () => {
-        const create = "sleep 30; true";
+        const create = "sleep 3600 & echo $!; wait";
 
-        await assert.rejects(
-            plugin.create("command:local:Command", { create }, { limitSeconds: 1 }),
-            new Error(`context deadline exceeded: running "${create}":\n`),
-        );
+        const failure = await plugin.create("command:local:Command", { create }, { limitSeconds: 3 }).catch(String);
+
+        const [, child] =
+            /context deadline exceeded: running ".*":\n(\d+)/.exec(failure as string) ?? assert.fail(failure as string);
+        // A process that has exited but is not yet reaped has an empty command line.
+        while ((await readFile(`/proc/${String(child)}/cmdline`, "utf8").catch(() => "")) !== "") {
+            await setTimeout(100);
+        }
     });
 
     it("applies perDialTimeout to the handshake too", async () => {
