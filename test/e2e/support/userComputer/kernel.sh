@@ -7,9 +7,12 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=test/support/systems/debian.sh
 source "$here/../../../support/systems/debian.sh"
 
+# The kubelet exits unless /proc/cpuinfo has a clock rate.
+readonly cpuinfo_patch='/"processor\\t: /a seq_puts(m, "cpu MHz\\t\\t: 2000.000\\n");'
+
 main() {
   local folder
-  folder=$CACHE/user-mode-linux-$(options | sha256sum | cut --characters -16)
+  folder=$CACHE/user-mode-linux-$({ options && echo "$cpuinfo_patch"; } | sha256sum | cut --characters -16)
   if [[ ! -d $folder ]]; then
     lock_cache
     "$project/scripts/install-packages.sh" bc bison flex gcc libc6-dev make xz-utils
@@ -30,8 +33,7 @@ build() {
   local missing
   bootstrap_debian --variant=extract --include=linux-source sid package
   tar --extract --file package/usr/src/linux-source-*.tar.xz --directory source --strip-components 1
-  # The kubelet exits unless /proc/cpuinfo has a clock rate.
-  sed --in-place '/"processor\\t: /a seq_puts(m, "cpu MHz\\t\\t: 2000.000\\n");' source/arch/um/kernel/um_arch.c
+  sed --in-place "$cpuinfo_patch" source/arch/um/kernel/um_arch.c
   options >wanted
   make --silent --directory source ARCH=um KCONFIG_ALLCONFIG="$PWD/wanted" allnoconfig
   # Kconfig silently drops an option that was renamed, or whose dependency is off.
