@@ -1,4 +1,5 @@
 import { pinnedChecksums } from "./checksums";
+import { defaultImageRepository } from "./imageRepository";
 import { defaultKubernetes, findMinor, type KubernetesMinor, kubernetesMinors } from "./kubernetes";
 
 /** Supported CPU architectures. */
@@ -52,6 +53,11 @@ export function partsOf(kubernetesVersion: string): KubernetesMinor {
         );
     }
     return minor;
+}
+
+/** The sandbox image that kubeadm expects. It has no tag for an unsupported version, which another rule refuses. */
+export function pauseImageOf(kubernetesVersion: string, imageRepository: string = defaultImageRepository): string {
+    return `${imageRepository}/pause:${findMinor(kubernetesVersion)?.pauseImage ?? ""}`;
 }
 
 /** Images that a node of this role may run, under the names that kubeadm expects. CoreDNS may run on any node. */

@@ -24,8 +24,7 @@ import { signerPatch } from "../pki/pkiFiles";
 import type { CredentialProvider, Endpoint, Platform } from "../platforms/platform";
 import type { Machine } from "../machine/machine";
 import type { Downloads } from "../machine/downloads";
-import { defaultImageRepository } from "../../base/imageRepository";
-import { downloadLines, partsOf } from "../../base/software";
+import { downloadLines, pauseImageOf } from "../../base/software";
 
 /** The settings shared by all nodes of a cluster. */
 export interface NodeContext extends Downloads {
@@ -183,7 +182,7 @@ export function joiningContext(
         registryLogins: config.registryLogins,
         renewCertificatesBefore: config.renewCertificatesBefore,
         etcdSnapshots: config.etcdSnapshots,
-        pauseImage: `${config.imageRepository ?? defaultImageRepository}/pause:${partsOf(config.kubernetesVersion).pauseImage}`,
+        pauseImage: pauseImageOf(config.kubernetesVersion, config.imageRepository),
         mirror: platform.mirror ?? config.mirror ?? "",
         httpProxy: proxyOf(config),
         mirrorStays: platform.mirror !== undefined,

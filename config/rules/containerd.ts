@@ -1,8 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { parse } from "toml";
-import { defaultImageRepository } from "../../base/imageRepository";
-import { findMinor } from "../../base/kubernetes";
-import { software } from "../../base/software";
+import { pauseImageOf, software } from "../../base/software";
 import type { ClusterConfig } from "../clusterConfig";
 import { didYouMean } from "../../base/names";
 import { messageOf } from "../values/readers";
@@ -82,17 +80,13 @@ const own: Readonly<Record<string, string>> = {
 };
 
 /** The containerd settings that nodes require, by TOML path. The user's TOML may repeat them but not change them. */
-function requiredValues(
-    version: string,
-    imageRepository: string = defaultImageRepository,
-): Readonly<Record<string, unknown>> {
-    const pause = findMinor(version)?.pauseImage;
+function requiredValues(version: string, imageRepository: string | undefined): Readonly<Record<string, unknown>> {
     return {
         root: "/var/lib/containerd",
         state: "/run/containerd",
         "plugins.io.containerd.server.v1.grpc.address": "/run/containerd/containerd.sock",
         "plugins.io.containerd.cri.v1.images.registry.config_path": "/etc/containerd/certs.d",
-        "plugins.io.containerd.cri.v1.images.pinned_images.sandbox": `${imageRepository}/pause:${pause ?? ""}`,
+        "plugins.io.containerd.cri.v1.images.pinned_images.sandbox": pauseImageOf(version, imageRepository),
         "plugins.io.containerd.cri.v1.runtime.cni.bin_dirs": ["/opt/cni/bin"],
         "plugins.io.containerd.cri.v1.runtime.cni.conf_dir": "/etc/cni/net.d",
         "plugins.io.containerd.cri.v1.runtime.containerd.runtimes.runc.options.SystemdCgroup": true,
