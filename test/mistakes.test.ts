@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
-import * as pulumi from "@pulumi/pulumi";
 import { stateFormat } from "../components/changes/clusterFacts";
-import program from "../index";
 import { bastionKeyOf } from "./support/awsOutputs";
+import { configuredProgram } from "./support/configuredProgram";
 import { hostKeys, hostsOf } from "./support/hosts";
-import { type Mistake, type Program, refusesAll, simulate, useOutdatedState } from "./support/mockStack";
+import { type Mistake, refusesAll, simulate, useOutdatedState } from "./support/mockStack";
 import { programLog } from "./support/programLog";
 import { localVolume } from "./support/simulatedCluster";
 import { snapshot, snapshotFile } from "./support/snapshot";
@@ -110,6 +109,17 @@ const mistakes: readonly Mistake[] = [
         refusal: /the running cluster needs its original encryption-seed/,
     },
     {
+        title: "a rotation that signs with keys that no node trusts yet",
+        edit: { rotation: { version: 2, phase: "sign" } },
+        refusal: /rotation: .*phase: trust/,
+        wayOut: (stack) => stack.up({ rotation: { version: 2, phase: "trust" } }),
+    },
+    {
+        title: "another key algorithm without a rotation",
+        edit: { keyAlgorithm: "RSA-2048" },
+        refusal: /keyAlgorithm: .* RSA-2048/,
+    },
+    {
         title: "a wrong host key",
         given: simulate("ssh", "Host key verification failed."),
         edit: withNewKeys("worker-1"),
@@ -133,23 +143,7 @@ const mistakes: readonly Mistake[] = [
     },
 ];
 
-const configuredProgram: Program = (values) => {
-    const entries = Object.entries(values).map(([key, value]): [string, string] => [
-        `project:${key}`,
-        typeof value === "string" ? value : JSON.stringify(value),
-    ]);
-    pulumi.runtime.setAllConfig(Object.fromEntries(entries), ["project:hostsKey"]);
-    return program();
-};
-
 describe("the program, when its operator makes mistakes,", () => {
-    const { stackTraceLimit } = Error;
-
-    after(() => {
-        pulumi.runtime.setAllConfig({});
-        Error.stackTraceLimit = stackTraceLimit;
-    });
-
     refusesAll(configuredProgram, settings, mistakes);
 });
 

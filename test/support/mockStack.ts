@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
-import type { Resources } from "../../components/changes/lastOutputs";
+import { nameInUrn, type Resources } from "../../components/changes/lastOutputs";
 import { componentType } from "../../components/kubeadmCluster/findInState";
 import { awsOutputs } from "./awsOutputs";
 import { type MockPulumi, mockPulumi, type RegisteredResource, valueOf } from "./mockPulumi";
@@ -51,10 +51,13 @@ export class MockStack {
         }
     }
 
-    /** Edits the settings and runs an update, which must succeed. Undefined removes a key. */
-    async up(edit: Values = {}): Promise<void> {
+    /**
+     * Edits the settings and runs an update, which must succeed. Undefined removes a key. The resource named `skipped`
+     * keeps its outputs, as with `--exclude`.
+     */
+    async up(edit: Values = {}, skipped?: string): Promise<readonly RegisteredResource[]> {
         const saved = new Map<string, Values>();
-        const engine = await this.engine(saved);
+        const engine = await this.engine(saved, skipped);
         const outputs = await valueOf(pulumi.output(await this.run(edit)));
         const registered = await engine.resources();
         const resources = registered.map((resource) => {
@@ -64,6 +67,7 @@ export class MockStack {
         });
         const isComponent = registered.some(({ type }) => type === componentType);
         this.state = { outputs: isComponent ? {} : outputs, resources: Object.fromEntries(resources) };
+        return registered;
     }
 
     /** Asserts that the program refuses an edit before it registers any part of the cluster. */
@@ -90,12 +94,13 @@ export class MockStack {
     }
 
     /** Mocks the engine. It puts the outputs of each resource into `saved`, by type and name. */
-    private engine(saved: Map<string, Values>): Promise<MockPulumi> {
+    private engine(saved: Map<string, Values>, skipped?: string): Promise<MockPulumi> {
+        const [, kept] = Object.entries(this.state.resources).find(([urn]) => nameInUrn(urn) === skipped) ?? [];
         return mockPulumi({
             outputs: (resource) => {
                 const { type, name, inputs } = resource as { type: string; name: string; inputs: Values };
                 const id = type === "random:index/randomId:RandomId" ? { hex: "0123456789abcdef" } : {};
-                const outputs = { ...awsOutputs(resource), ...id };
+                const outputs = { ...awsOutputs(resource), ...id, ...(name === skipped ? kept?.outputs : {}) };
                 saved.set(`${type} ${name}`, { ...inputs, ...outputs });
                 if (name.endsWith("-state-record")) {
                     // By its last step, an update has brought the API back. The script would wait for that.

@@ -4,7 +4,7 @@ import { reviewEnvironment } from "../../components/changes/announcement";
 import type { Diagnostic } from "../../cli/review/preview";
 
 /** The diagnostics that an action logs in a plain preview, or in one for a review. */
-export async function programLog(reader: "preview" | "review", action: () => Promise<void>): Promise<Diagnostic[]> {
+export async function programLog(reader: "preview" | "review", action: () => Promise<unknown>): Promise<Diagnostic[]> {
     const diagnostics: Diagnostic[] = [];
     const { env } = process;
     process.env = { ...env, ...(reader === "review" ? reviewEnvironment : {}) };

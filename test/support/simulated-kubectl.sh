@@ -7,6 +7,7 @@ fi
 case $* in
 *" apply "*) sed 's/.*"data"://; s/}$//' >record ;;
 *.data.serial*) [[ ! -e record ]] || sed 's/.*"serial":"\([0-9]*\)".*/\1/' record ;;
+*"--raw /api/v1/nodes") [[ ! -e nodes ]] || cat nodes ;;
 *configmap*) [[ ! -e record ]] || echo "record $(<record)" ;;
 *persistentvolumes*) [[ ! -e volume ]] || echo "volume $(<volume)" ;;
 esac

@@ -8,79 +8,45 @@ import { ownershipProblems } from "../../../components/changes/ownership";
 import { neverRestored } from "../../../components/changes/restores";
 import { compareHost, pendingIdentity } from "../../../components/platforms/hosts/identity";
 import { parseConfig } from "../../../config";
-import { assertRefused, deploy, type Deployment } from "../../support/mockProgram";
+import { configuredProgram } from "../../support/configuredProgram";
+import { MockStack } from "../../support/mockStack";
 
 describe("the safeguards of an update", () => {
-    const settings = { workerNodes: 2, kubernetesVersion: "1.36.4", deletionProtection: true };
-    const withoutPool = { ...settings, workerNodes: 0 };
-    const changed = { ...settings, kubelet: { maxPods: 50 } };
+    const settings = { controlPlaneNodes: 1, workerNodes: 1, kubernetesVersion: "1.36.4", deletionProtection: true };
     const poolIsProtected = /deletionProtection: the pool worker .* confirmDeletion/;
-    const onWorker2 = { key: "kubernetes.io/hostname", operator: "In", values: ["worker-2"] };
-    const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions: [onWorker2] }] } };
-    const volumes = [{ claimRef: { namespace: "shop", name: "db" }, local: {}, nodeAffinity }];
-    let running: Deployment;
-    let unprotected: Deployment;
+    let stack: MockStack;
 
-    before(async () => {
-        running = await deploy(settings);
-        unprotected = await deploy({ ...settings, deletionProtection: false }, running);
+    beforeEach(async () => {
+        stack = new MockStack(configuredProgram, settings);
+        await stack.up();
     });
 
-    it("refuse to delete a pool in the update that turns deletionProtection off", async () => {
-        await assertRefused({ ...withoutPool, deletionProtection: false }, running, poolIsProtected);
+    afterEach(() => {
+        stack.remove();
+    });
+
+    it("let a pool be deleted only after an earlier update has turned deletionProtection off", async () => {
+        await stack.refuses({ workerNodes: 0, deletionProtection: false }, poolIsProtected);
+        await stack.up({ workerNodes: 1 });
+
+        const resources = await stack.up({ workerNodes: 0 });
+
+        assert.ok(!resources.some(({ name }) => name.includes("worker-1")));
     });
 
     it("refuse to delete a pool in the update that turns deletionProtection on", async () => {
-        await assertRefused(withoutPool, unprotected, poolIsProtected);
-    });
+        await stack.up({ deletionProtection: false });
 
-    it("delete a pool once an update has turned deletionProtection off", async () => {
-        assert.deepEqual(nodesOf(await deploy({ ...withoutPool, deletionProtection: false }, unprotected)), [
-            "control-plane-1",
-        ]);
-    });
-
-    it("delete a protected pool that is in confirmDeletion, and use the entry up", async () => {
-        const confirmed = { ...withoutPool, confirmDeletion: ["worker"] };
-
-        const deleted = await deploy(confirmed, running);
-        const added = await deploy({ ...confirmed, workerNodes: 1 }, deleted);
-
-        assert.deepEqual(nodesOf(deleted), ["control-plane-1"]);
-        await assertRefused(confirmed, added, poolIsProtected);
-    });
-
-    it("refuse to remove a node that holds a local volume", async () => {
-        await assertRefused({ ...settings, workerNodes: 1 }, { ...running, volumes }, /worker-2 .* shop\/db/);
-    });
-
-    it("refuse an older copy of the state after a change", async () => {
-        const { record } = await deploy(changed, running);
-
-        await assertRefused({ ...settings, workerNodes: 3 }, { ...running, record }, /state: .* recorded serial 2/);
-    });
-
-    it("refuse a state that has lost a CA's key", async () => {
-        const others = Object.entries(running.resources).filter(([urn]) => !urn.endsWith("::stack-pki-etcd-key"));
-
-        await assertRefused(settings, { ...running, resources: Object.fromEntries(others) }, /original etcd-key/);
+        await stack.refuses({ workerNodes: 0, deletionProtection: true }, poolIsProtected);
     });
 
     it("refuse an upgrade that would stop halfway", async () => {
         const conditions = [{ type: "DiskPressure", status: "True" }];
         const status = { conditions, nodeInfo: { kubeletVersion: "v1.36.4" } };
-        const api = { "/api/v1/nodes": { items: [{ metadata: { name: "worker-2" }, status }] } };
+        stack.simulate("nodes", JSON.stringify({ items: [{ metadata: { name: "worker-1" }, status }] }));
 
-        await assertRefused(
-            { ...settings, kubernetesVersion: "1.37.1" },
-            { ...running, api },
-            /kubernetesVersion: .* worker-2 .*DiskPressure/,
-        );
+        await stack.refuses({ kubernetesVersion: "1.37.1" }, /kubernetesVersion: .* worker-1 .*DiskPressure/);
     });
-
-    function nodesOf({ outputs }: Deployment): string[] {
-        return (outputs["nodes"] as { name: string }[]).map(({ name }) => name);
-    }
 });
 
 describe("ownershipProblems", () => {

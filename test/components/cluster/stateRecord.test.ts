@@ -1,13 +1,19 @@
 import assert from "node:assert/strict";
-import { deploy } from "../../support/mockProgram";
+import { configuredProgram } from "../../support/configuredProgram";
 import type { RegisteredResource } from "../../support/mockPulumi";
+import { MockStack } from "../../support/mockStack";
 
 describe("the record of the state", () => {
+    let stack: MockStack;
     let resources: readonly RegisteredResource[];
 
     before(async () => {
-        const { engine } = await deploy({ controlPlaneNodes: 3, storage: "local-path", deletionProtection: true });
-        resources = await engine.resources();
+        stack = new MockStack(configuredProgram, { controlPlaneNodes: 3, workerNodes: 1, storage: "local-path" });
+        resources = await stack.up({ deletionProtection: true });
+    });
+
+    after(() => {
+        stack.remove();
     });
 
     it("depends on all other resources, so that it is written last and deleted first", () => {
@@ -36,10 +42,8 @@ describe("the record of the state", () => {
         ]);
     });
 
-    it("can be destroyed without deletionProtection, like all other resources", async () => {
-        const { engine } = await deploy({ deletionProtection: false });
-
-        assert.deepEqual(protectedAmong(await engine.resources()), []);
+    it("can be destroyed once deletionProtection is off, like all other resources", async () => {
+        assert.deepEqual(protectedAmong(await stack.up({ deletionProtection: false })), []);
     });
 });
 

@@ -1,25 +1,29 @@
 import assert from "node:assert/strict";
-import { deploy, type Deployment } from "../../support/mockProgram";
+import { configuredProgram } from "../../support/configuredProgram";
+import { MockStack } from "../../support/mockStack";
 
 describe("a change of a running cluster", () => {
-    const changed = { kubelet: { maxPods: 57 } };
-    let running: Deployment;
+    let stack: MockStack;
 
-    before(async () => {
-        running = await deploy({});
+    beforeEach(async () => {
+        stack = new MockStack(configuredProgram, { controlPlaneNodes: 1, workerNodes: 1 });
+        await stack.up();
     });
 
-    it("is recorded in the facts once all steps have run", async () => {
-        const { outputs } = await deploy(changed, running);
-
-        assert.notDeepEqual(outputs["facts"], running.outputs["facts"]);
+    afterEach(() => {
+        stack.remove();
     });
 
     for (const skipped of ["control-plane-1-settle", "worker-rollout", "stack-state-revision"]) {
-        it(`stays pending if Pulumi skips ${skipped}`, async () => {
-            const { outputs } = await deploy(changed, { ...running, skipped });
+        it(`stays out of the facts while Pulumi skips ${skipped}`, async () => {
+            const { facts } = stack.state.outputs;
 
-            assert.deepEqual(outputs["facts"], running.outputs["facts"]);
+            await stack.up({ kubelet: { maxPods: 57 } }, skipped);
+            const partial = stack.state.outputs;
+            await stack.up();
+
+            assert.deepEqual(partial["facts"], facts);
+            assert.notDeepEqual(stack.state.outputs["facts"], facts);
         });
     }
 });
