@@ -425,6 +425,15 @@ describe("prepare.sh", () => {
             ]);
         });
 
+        it("needs iptables on a new machine before Kubernetes 1.37, where auto chooses that mode", () => {
+            const older = { ...values, KUBERNETES_VERSION: "1.36.4" };
+            node.unstub("iptables");
+
+            assert.match(problems(node.run(checks, older).stderr).join("\n"), /^\[iptables\] [^\n]*$/);
+            node.write("/etc/kubernetes/kubelet.conf", "a kubeconfig");
+            assert.deepEqual(problems(node.run(checks, older).stderr), []);
+        });
+
         it("accepts CNI configuration left by an interrupted join, which is newer than the machine's claim", () => {
             node.write("/var/lib/pulumi-kubeadm/machine-of");
             node.write("/etc/cni/net.d/10-calico.conflist");
