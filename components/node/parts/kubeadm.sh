@@ -148,5 +148,6 @@ can only promote a learner|too many learner|unhealthy cluster#etcd refused the m
 kubelet is not healthy#the kubelet is not running#see the log below, or journalctl -u kubelet
 connection refused#the endpoint refused the connection#check the load balancer and the API servers
 deadline exceeded|i/o timeout|timed out#a request timed out#check the endpoint and the kubelet log below
+\[ERROR #a preflight check of kubeadm failed#fix the reported error
 CAUSES
 }

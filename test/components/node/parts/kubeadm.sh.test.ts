@@ -66,6 +66,11 @@ const failures: readonly { readonly title: string; readonly log: string; readonl
         cause: "the disk is full",
     },
     {
+        title: "a preflight check without a cause of its own fails",
+        log: "[preflight] Some fatal errors occurred:\n\t[ERROR FileExisting-mount]: mount not found in system path",
+        cause: "a preflight check of kubeadm failed",
+    },
+    {
         title: "an image is missing",
         log: "[preflight] Some fatal errors occurred:\n\t[ERROR ImagePull]: failed to pull image registry.k8s.io/etcd:3.7.0-0: not found",
         cause: "an image could not be pulled",
