@@ -545,20 +545,35 @@ describe("prepare.sh", () => {
             );
         });
 
-        it("reports an old cloud-init error on a pre-existing machine, and continues", () => {
-            node.write("/var/lib/pulumi-kubeadm/machine-of");
-            node.socket("/run/containerd/containerd.sock");
+        it("advises --replace after a failed first boot, except to an instance that Pulumi does not manage", () => {
             node.stub("cloud-init");
-            node.stub("timeout", "[[ $line != *cloud-init* ]] || { echo status: error; exit 1; }");
+            node.stub("timeout", "exit 1");
 
-            const run = node.run(prepare, values);
-
-            assert.equal(run.status, 0, run.stderr);
-            assert.match(
-                run.stdout,
-                /^control-plane-1: continuing, although cloud-init exited with 1: status: error$/m,
-            );
+            assert.match(node.run(checks, values).stderr, /repair: .*--replace/);
+            node.write("/usr/local/lib/pulumi-kubeadm/self-join");
+            assert.match(node.run(checks, values).stderr, /repair: [^;]*; the Auto Scaling group replaces/);
         });
+
+        for (const [machine, file] of [
+            ["a pre-existing machine", "/var/lib/pulumi-kubeadm/machine-of"],
+            ["a node that has joined", "/etc/kubernetes/pulumi-kubeadm/member"],
+            ["an etcd member", "/var/lib/pulumi-kubeadm/etcd-member"],
+        ] as const) {
+            it(`reports a cloud-init error on ${machine}, and continues`, () => {
+                node.write(file);
+                node.socket("/run/containerd/containerd.sock");
+                node.stub("cloud-init");
+                node.stub("timeout", "[[ $line != *cloud-init* ]] || { echo status: error; exit 1; }");
+
+                const run = node.run(prepare, values);
+
+                assert.equal(run.status, 0, run.stderr);
+                assert.match(
+                    run.stdout,
+                    /^control-plane-1: continuing, although cloud-init exited with 1: status: error$/m,
+                );
+            });
+        }
 
         it("skips the resource and port checks on a running node", () => {
             node.write("/etc/kubernetes/kubelet.conf", "a kubeconfig");
