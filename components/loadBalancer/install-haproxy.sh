@@ -30,11 +30,11 @@ main() {
   [[ -e $config_file.before || ! -e $config_file ]] || ln "$config_file" "$config_file.before"
   mv "$config_file.new" "$config_file"
   systemctl enable --quiet haproxy
-  before=$(worker)
-  if ! systemctl reload-or-restart haproxy || ! wait_for 15 "HAProxy to load its configuration" has_another_worker "$before"; then
+  before=$(worker_pid)
+  if ! systemctl reload-or-restart haproxy || ! wait_for 15 "HAProxy to load its configuration" has_new_worker "$before"; then
     roll_back
   fi
-  wait_for 30 "HAProxy to listen" listens || fail "HAProxy does not listen on 6443" "see journalctl -u haproxy" "fix the reported error"
+  wait_for 30 "HAProxy to listen" is_listening || fail "HAProxy does not listen on port 6443" "see journalctl -u haproxy" "fix the reported error"
   rm --force "$config_file.before"
   record_files "$config_file" "$CA_FILE"
 }
@@ -50,14 +50,14 @@ config_for_version() {
 
 # Prints the PID of the current HAProxy worker process. Callers compare it before and after a reload: if the PID is the
 # same, the reload failed. HAProxy itself reports that failure only in the journal.
-worker() {
+worker_pid() {
   curl --noproxy '*' --silent --max-time 3 http://127.0.0.1:8404/ | grep --only-matching 'pid = </b> [0-9]*' || true
 }
 
-# has_another_worker OLD_PID: whether a new HAProxy worker process has taken over.
-has_another_worker() {
+# has_new_worker OLD_PID: whether a new HAProxy worker process has taken over.
+has_new_worker() {
   local now
-  now=$(worker)
+  now=$(worker_pid)
   [[ -n $now && $now != "$1" ]]
 }
 
@@ -77,7 +77,7 @@ roll_back() {
     "fix the reported error, then run \`pulumi up\` again"
 }
 
-listens() {
+is_listening() {
   [[ -n $(ss --no-header --listening --tcp 'sport = :6443') ]]
 }
 

@@ -29,7 +29,7 @@ main() {
     clear_learners
   fi
   phase "creating a join token valid for $TOKEN_MINUTES minutes"
-  mint_token "$TOKEN_ID" "$TOKEN_SECRET" "$NODE"
+  create_token "$TOKEN_ID" "$TOKEN_SECRET" "$NODE"
 }
 
 is_this_machine() {

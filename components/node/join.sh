@@ -50,9 +50,9 @@ leave_cluster() {
   systemctl stop kubelet
   if [[ -s /etc/kubernetes/admin.conf ]]; then
     wait_for 60 "the Node to be deleted" kubectl delete node "$NODE" --ignore-not-found ||
-      fail "the Node left by an interrupted join could not be deleted: $LAST_SEEN" "the cluster does not answer" "repair the other control planes first"
+      fail "the Node left by an interrupted join could not be deleted: $LAST_SEEN" "no API server answers" "repair the other control planes first"
     [[ $HAS_ETCD != true ]] || remove_member "https://$ADDRESS:2380" ||
-      fail "the etcd member left by an interrupted join could not be removed" "the cluster does not answer" "repair the other control planes first"
+      fail "the etcd member left by an interrupted join could not be removed" "etcd has no quorum, or does not answer" "repair the other control planes first"
   elif [[ -s /etc/kubernetes/kubelet.conf ]]; then
     # The kubelet was stopped above, so its Node will become NotReady. Wait for that, because kubeadm refuses to join
     # while a Ready Node has the same name. The kubelet's credentials do not allow deleting the Node instead.

@@ -17,7 +17,7 @@ main() {
   systemctl reload-or-restart keepalived ||
     fail "keepalived does not start: $(journal_tail keepalived)" "this keepalived version probably lacks a required option" "install a newer keepalived"
   wait_for 30 "a machine to hold the virtual IP $VIRTUAL_ADDRESS" address_is_held ||
-    fail "no machine has $VIRTUAL_ADDRESS" "keepalived runs here, but the machine that should hold the address is unreachable" \
+    fail "no machine holds the virtual IP $VIRTUAL_ADDRESS" "keepalived runs here, but the machine that should hold the address is unreachable" \
       "see journalctl -u keepalived, and allow VRRP (IP protocol 112) and TCP port 6443 between the machines"
   checksum >>"$address_shares"
 }
@@ -28,7 +28,7 @@ checksum() {
 
 refuse_existing_keepalived() {
   if systemctl is-active --quiet keepalived || { dpkg --status keepalived >/dev/null 2>&1 && [[ -e $keepalived_config ]]; }; then
-    fail "keepalived is already configured for something else" "the machine already has another virtual address" \
+    fail "keepalived is already configured on this machine" "another service uses it, and a machine has only one keepalived.conf" \
       "uninstall keepalived, or use another machine"
   fi
   [[ -z $(ip -4 address show to "$VIRTUAL_ADDRESS") ]] ||
@@ -63,12 +63,12 @@ install_keepalived() {
 # Prints the desired keepalived configuration, but keeps the VRRP peers that are being removed from the cluster. Those
 # machines still run keepalived, and would take over the virtual IP if they stopped receiving VRRP advertisements.
 with_leaving_peers() {
-  local described leaving="" heading="unicast_peer {"
-  described=$(<"$address_config")
+  local desired leaving="" heading="unicast_peer {"
+  desired=$(<"$address_config")
   if [[ -e $keepalived_config ]]; then
     leaving=$(peers_in "$keepalived_config" | grep --invert-match --line-regexp --fixed-strings --file <(peers_in "$address_config")) || true
   fi
-  echo "${described/"$heading"/"$heading${leaving:+$'\n'}$leaving"}"
+  echo "${desired/"$heading"/"$heading${leaving:+$'\n'}$leaving"}"
 }
 
 # peers_in FILE: prints the unicast peers of a keepalived configuration.
@@ -93,7 +93,7 @@ delete_share() {
     release_address
   elif [[ $(<"$keepalived_config") != "$(<"$address_config")" ]]; then
     # The machine still shares the virtual IP, and only its peers changed. Reload keepalived instead of stopping it.
-    phase "removing departed peers from keepalived"
+    phase "removing the machines that left the cluster from keepalived's peers"
     put_file "$keepalived_config" 0600 "$(<"$address_config")"
     systemctl reload keepalived
   fi

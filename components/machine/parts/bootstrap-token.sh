@@ -2,9 +2,9 @@
 # Creates bootstrap tokens. The including script must define kubectl.
 : "${TOKEN_MINUTES:?}"
 
-# mint_token ID SECRET DESCRIPTION [LABEL]: creates a join token that expires after TOKEN_MINUTES.
+# create_token ID SECRET DESCRIPTION [LABEL]: creates a join token that expires after TOKEN_MINUTES.
 # LABEL is a label for the token's Secret, in the form "key: value".
-mint_token() {
+create_token() {
   local labels=${4:+$'\n  labels:\n    '$4}
   kubectl apply --server-side --field-manager pulumi-kubeadm --validate=false --filename - >/dev/null <<SECRET
 apiVersion: v1

@@ -27,7 +27,7 @@ remove_node() {
   fi
   # Create a one-week token, so that the machine can rejoin if this removal fails and the user then keeps the node.
   # The description starts with "leaving", so that other nodes do not mistake the token for a join in progress.
-  TOKEN_MINUTES=10080 mint_token "$TOKEN_ID" "$TOKEN_SECRET" "leaving $NODE"
+  TOKEN_MINUTES=10080 create_token "$TOKEN_ID" "$TOKEN_SECRET" "leaving $NODE"
   # Delete the Node first, then the etcd member. If the script is interrupted in between, the machine can still rejoin.
   # In the opposite order, join.sh would find the Node and skip the join, leaving the machine out of etcd.
   phase "deleting the node"

@@ -49,9 +49,9 @@ check_resources() {
   memory_mib=$(awk '/^MemTotal:/ {print int($2 / 1024)}' /proc/meminfo)
   if [[ $ROLE == control-plane ]]; then
     needed_mib=1700
-    (($(nproc) >= 2)) || problem cpu "$(nproc) CPU; a control plane needs 2"
+    (($(nproc) >= 2)) || problem cpu "the machine has $(nproc) CPU; a control plane needs 2"
   fi
-  ((memory_mib >= needed_mib)) || problem memory "$memory_mib MiB; a $ROLE needs $needed_mib MiB"
+  ((memory_mib >= needed_mib)) || problem memory "the machine has $memory_mib MiB of memory; a ${ROLE/-/ } needs $needed_mib MiB"
   check_disk
 }
 

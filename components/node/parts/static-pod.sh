@@ -9,7 +9,7 @@ wait_until_stopped() {
 
 # Waits for the kubelet's once-a-second cleanup of stopped static pods.
 # Restoring a manifest before that cleanup ends would delay its pod by 10 to 15 s.
-let_kubelet_forget() {
+wait_for_kubelet_cleanup() {
   sleep 1.3
 }
 

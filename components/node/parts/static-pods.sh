@@ -53,7 +53,7 @@ restart_static_pods() {
     stop_static_pod etcd
     wait_until_stopped etcd
   fi
-  let_kubelet_forget
+  wait_for_kubelet_cleanup
   [[ " $* " != *" kube-apiserver "* ]] || upgrade_kubelet
   [[ " $* " != *" etcd "* ]] || start etcd
   [[ " $* " != *" kube-apiserver "* ]] || start kube-apiserver

@@ -5,7 +5,7 @@
 readonly owner=/var/lib/pulumi-kubeadm/bastion-of
 
 main() {
-  local owned="" problems=()
+  local owned="" problems=() program seen
   one_at_a_time
   phase "checking that this machine can be the bastion of $CLUSTER"
   case $(uname --machine) in
@@ -19,7 +19,8 @@ main() {
     owned=$(<"$owner")
   fi
   [[ -z $owned || $owned == "$CLUSTER" ]] || problems+=("the machine is already the bastion of the cluster $owned")
-  ((${#problems[@]} == 0)) || fail "$(printf '%s; ' "${problems[@]}")" \
+  printf -v seen '%s; ' "${problems[@]}"
+  ((${#problems[@]} == 0)) || fail "${seen%; }" \
     "a bastion needs these tools, and can serve only one cluster, because it holds that cluster's kubectl version and restore records" \
     "install what is missing, set awsBastion to another machine, or remove $owner on the bastion if that cluster no longer exists"
   ensure_file "$owner" 0644 "$CLUSTER"

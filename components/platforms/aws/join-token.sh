@@ -14,7 +14,7 @@ main() {
   fi
   phase "publishing a new join token"
   token=$(kubeadm token generate)
-  mint_token "${token%.*}" "${token#*.}" "machines that join by themselves" "$label: self-join"
+  create_token "${token%.*}" "${token#*.}" "machines that join by themselves" "$label: self-join"
   put_parameter "$PARAMETER" "$token" >/dev/null || {
     revoke "bootstrap-token-${token%.*}"
     fail "the token could not be written to the SSM parameter $PARAMETER" "see the response above; the control plane's IAM role lacks permission, or SSM is unreachable" \

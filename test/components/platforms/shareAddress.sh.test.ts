@@ -60,7 +60,7 @@ describe("share-address.sh", () => {
         assert.deepEqual(peers(), ["10.0.0.13", "10.0.0.12", "10.0.0.14"]);
 
         const run = ended(["10.0.0.12", "10.0.0.13"]);
-        assert.equal(run.stdout, "node-1: removing departed peers from keepalived\n");
+        assert.equal(run.stdout, "node-1: removing the machines that left the cluster from keepalived's peers\n");
         assert.equal(node.read(file), node.read(described));
         assert.deepEqual(peers(), ["10.0.0.12", "10.0.0.14"]);
         assert.equal(node.calls("systemctl").at(-1), "systemctl reload keepalived");
@@ -112,7 +112,7 @@ describe("share-address.sh", () => {
             change: () => {
                 node.stub("systemctl");
             },
-            seen: /seen: {4}keepalived is already configured for something else\n/,
+            seen: /seen: {4}keepalived is already configured on this machine\n/,
         },
         {
             title: "an existing keepalived configuration that is not from Debian's package",
@@ -120,7 +120,7 @@ describe("share-address.sh", () => {
                 node.stub("dpkg");
                 node.write(file, "of somebody");
             },
-            seen: /seen: {4}keepalived is already configured for something else\n/,
+            seen: /seen: {4}keepalived is already configured on this machine\n/,
         },
         {
             title: "a virtual IP that is the machine's own address",
@@ -160,7 +160,7 @@ describe("share-address.sh", () => {
     it("reports that no machine holds the virtual address if it is unreachable", () => {
         node.stub("timeout", "echo 'No route to host' >&2; exit 1");
 
-        assert.match(shared(["10.0.0.12"]).stderr, /seen: {4}no machine has 10\.0\.0\.10\n/);
+        assert.match(shared(["10.0.0.12"]).stderr, /seen: {4}no machine holds the virtual IP 10\.0\.0\.10\n/);
     });
 
     function shared(others: readonly string[]): Run {

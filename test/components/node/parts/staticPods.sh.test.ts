@@ -89,7 +89,7 @@ describe("a control plane's static pods, in the settle step,", () => {
         node = runningNode("control-plane", {
             ...allButControlPlane,
             ...nothing("print_certificate_expiry", "reconcile_cluster_config"),
-            let_kubelet_forget: 'phase "pausing beside $(ls "$manifests" | paste -sd,)"',
+            wait_for_kubelet_cleanup: 'phase "pausing beside $(ls "$manifests" | paste -sd,)"',
         });
         node.kubeadmWrites("etcd", manifest("new"));
 

@@ -29,7 +29,7 @@ describe("claim-bastion.sh", () => {
         const run = node.run(claim, values);
 
         assert.equal(run.status, 97);
-        assert.match(run.stderr, /seen: {4}the machine is already the bastion of the cluster staging; \n/);
+        assert.match(run.stderr, /seen: {4}the machine is already the bastion of the cluster staging\n/);
         assert.match(run.stderr, /repair: .* remove \S+bastion-of on the bastion if that cluster no longer exists/);
         assert.equal(node.read(owner).trim(), "staging");
     });
@@ -41,7 +41,7 @@ describe("claim-bastion.sh", () => {
         const run = node.run(claim, values);
 
         assert.equal(run.status, 97);
-        assert.match(run.stderr, /the architecture is riscv64, .*; openssl is not installed; \n/);
+        assert.match(run.stderr, /the architecture is riscv64, .*; openssl is not installed\n/);
         assert.equal(node.exists(owner), false);
     });
 });
