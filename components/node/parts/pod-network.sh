@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Preflight checks for pod networking: VXLAN, the kernel version for kube-proxy, and a resolver that pods can reach.
-: "${CNI:?}" "${KUBE_PROXY_MODE:?}" "${RESOLV_CONF?}"
+# Preflight checks for pod networking: VXLAN, what kube-proxy needs, and a resolver that pods can reach.
+: "${CNI:?}" "${KUBE_PROXY_MODE:?}" "${KUBERNETES_VERSION:?}" "${RESOLV_CONF?}"
 
 check_pod_network() {
+  ! needs_iptables || check_commands iptables
   if [[ $KUBE_PROXY_MODE == nftables ]] && ! command -v nft >/dev/null; then
     problem nftables "nft is missing; install nftables or set kubeProxyMode: iptables"
   fi
@@ -13,6 +14,15 @@ check_pod_network() {
   ! declare -F check_ipv6 >/dev/null || check_ipv6
   check_kernel_for_kube_proxy
   warn_of_loopback_resolver
+}
+
+# Whether kube-proxy will use iptables mode. It brings its own binary, but resetting the machine needs the host's binary
+# to remove the rules. Before 1.37, "auto" always chooses iptables; a running node is not refused for that.
+needs_iptables() {
+  case $KUBE_PROXY_MODE in
+    auto) ! command -v nft >/dev/null || { [[ $KUBERNETES_VERSION == 1.3[0-6].* ]] && ! is_node; } ;;
+    *) [[ $KUBE_PROXY_MODE == iptables ]] ;;
+  esac
 }
 
 check_kernel_for_kube_proxy() {

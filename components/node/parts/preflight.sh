@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Preflight checks for a machine that will become a node.
-: "${ROLE:?}" "${ADDRESS:?}" "${ENDPOINT:?}" "${CA_CERTIFICATE:?}" "${ALLOW_CGROUP_V1:?}" "${KUBE_PROXY_MODE:?}" "${KUBERNETES_VERSION:?}"
+: "${ROLE:?}" "${ADDRESS:?}" "${ENDPOINT:?}" "${CA_CERTIFICATE:?}" "${ALLOW_CGROUP_V1:?}" "${KUBE_PROXY_MODE:?}"
 
 preflight() {
   check_system
@@ -26,16 +26,6 @@ check_system() {
   esac
   [[ -s /etc/machine-id ]] || problem machine-id "/etc/machine-id is empty; run systemd-machine-id-setup"
   check_commands curl openssl ss tar
-  ! needs_iptables || check_commands iptables
-}
-
-# Whether kube-proxy will use iptables mode. It brings its own binary, but resetting the machine needs the host's binary
-# to remove the rules. Before 1.37, "auto" always chooses iptables; a running node is not refused for that.
-needs_iptables() {
-  case $KUBE_PROXY_MODE in
-    auto) ! command -v nft >/dev/null || { [[ $KUBERNETES_VERSION == 1.3[0-6].* ]] && ! is_node; } ;;
-    *) [[ $KUBE_PROXY_MODE == iptables ]] ;;
-  esac
 }
 
 check_cgroup() {
