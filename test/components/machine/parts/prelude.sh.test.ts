@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import type { Script } from "../../../../components/machine/script";
+import { assignments, type Script } from "../../../../components/machine/script";
 import { fakeNode } from "../../../support/fakeNode";
 import { scriptText } from "../../../support/programScripts";
 
@@ -164,5 +164,5 @@ function runBody(body: string) {
 
 /** An ad hoc script: the prelude followed by `body`. */
 function script(body: string): Pick<Script, "render"> {
-    return { render: ({ NODE }) => `NODE=${String(NODE)}\n${prelude}\n${body}` };
+    return { render: (values) => [...assignments(values), prelude, body].join("\n") };
 }
