@@ -29,7 +29,7 @@ export interface RegisteredResource {
 }
 
 export interface MockPulumiArgs {
-    /** A resource's outputs in addition to its inputs. The program waits for a returned promise. */
+    /** A resource's outputs in addition to its inputs; `id` replaces its ID. The program waits for a returned promise. */
     readonly outputs?: (
         resource: pulumi.runtime.MockResourceArgs,
     ) => Record<string, unknown> | Promise<Record<string, unknown>>;
@@ -56,10 +56,13 @@ export async function mockPulumi(args: MockPulumiArgs = {}): Promise<MockPulumi>
     await pulumi.runtime.setMocks(
         {
             call: (call) => args.results?.(call) ?? {},
-            newResource: async (resource) => ({
-                id: args.preview === true ? undefined : `${resource.name}-id`,
-                state: { ...stateOf(resource), ...(await args.outputs?.(resource)) },
-            }),
+            newResource: async (resource) => {
+                const { id = `${resource.name}-id`, ...outputs } = { ...(await args.outputs?.(resource)) };
+                return {
+                    id: args.preview === true ? undefined : (id as string),
+                    state: { ...stateOf(resource), ...outputs },
+                };
+            },
         },
         "project",
         "stack",

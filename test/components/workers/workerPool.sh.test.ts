@@ -84,6 +84,14 @@ describe("the local Commands of a WorkerPool", () => {
         assert.deepEqual([again.errors, again.calls], ["", []]);
     });
 
+    it("reconfigure a worker whose prepare was replaced, as a repair does", async () => {
+        await up(/^worker-rollout$/, {}, running);
+
+        const { errors, calls } = await up(/^worker-rollout$/, {}, running, { "worker-1-prepare": { id: "replaced" } });
+
+        assert.deepEqual([errors, calls], ["", ["prepare", "store", ...reconfigure]]);
+    });
+
     it("upgrade a running worker", async () => {
         await up(/^worker-rollout$/, { kubernetesVersion: "1.36.4" }, running);
 
@@ -96,13 +104,18 @@ describe("the local Commands of a WorkerPool", () => {
     });
 
     it("configure the other workers when a join was skipped, and then fail", async () => {
-        const { errors } = await up(/^worker-rollout$/, { workerNodes: 2 }, {}, "worker-1-join");
+        const { errors } = await up(/^worker-rollout$/, { workerNodes: 2 }, {}, { "worker-1-join": {} });
 
         assert.match(errors, /^worker-1:\nskipped, because.*\n\n1 updated; failed: worker-1\n$/);
     });
 
     /** An update that runs the local Commands that match `created`, with the records of the updates before it. */
-    async function up(created: RegExp, config: Record<string, unknown>, args: Partial<ClusterArgs> = {}, skipped = "") {
+    async function up(
+        created: RegExp,
+        config: Record<string, unknown>,
+        args: Partial<ClusterArgs> = {},
+        outputs: Record<string, Record<string, unknown>> = {},
+    ) {
         const records = computer
             .lines("patches")
             .flatMap((line) => Object.entries((JSON.parse(line) as { data: Record<string, string> }).data));
@@ -118,7 +131,7 @@ describe("the local Commands of a WorkerPool", () => {
             if (resource.name.startsWith("dev-pki-kubernetes")) {
                 return { ...clusterOutputs(resource), certPem: ca.certPem, privateKeyPem: ca.keyPem };
             }
-            return resource.name === skipped ? {} : clusterOutputs(resource);
+            return outputs[resource.name] ?? clusterOutputs(resource);
         });
         await engine.resources();
         return { engine, errors, calls: computer.lines("calls").filter(Boolean) };
