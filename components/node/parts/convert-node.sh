@@ -11,7 +11,7 @@ convert_node() {
   # From now on, kubelet flags come from the stack configuration instead of /etc/default/kubelet.
   touch "$state_folder/manages-kubelet-flags"
   reconcile_kubelet_flags
-  install_kubelet_unit || true
+  install_kubelet_unit
   put_file /etc/systemd/system/kubelet.service.d/10-kubeadm.conf 0644 "# Hides the drop-in of the kubeadm package."
   systemctl daemon-reload
   systemctl reenable --quiet kubelet containerd
