@@ -3,7 +3,7 @@
 : "${CNI:?}" "${KUBE_PROXY_MODE:?}" "${KUBERNETES_VERSION:?}" "${RESOLV_CONF?}"
 
 check_pod_network() {
-  ! needs_iptables || check_commands iptables
+  check_iptables
   if [[ $KUBE_PROXY_MODE == nftables ]] && ! command -v nft >/dev/null; then
     problem nftables "nft is missing; install nftables or set kubeProxyMode: iptables"
   fi
@@ -16,13 +16,14 @@ check_pod_network() {
   warn_of_loopback_resolver
 }
 
-# Whether kube-proxy will use iptables mode. It brings its own binary, but resetting the machine needs the host's binary
-# to remove the rules. Before 1.37, "auto" always chooses iptables; a running node is not refused for that.
-needs_iptables() {
-  case $KUBE_PROXY_MODE in
-    auto) ! command -v nft >/dev/null || { [[ $KUBERNETES_VERSION == 1.3[0-6].* ]] && ! is_node; } ;;
-    *) [[ $KUBE_PROXY_MODE == iptables ]] ;;
-  esac
+# kube-proxy brings its own iptables, but resetting the machine needs the host's command to remove the rules.
+check_iptables() {
+  if [[ $KUBE_PROXY_MODE == iptables ]] || { [[ $KUBE_PROXY_MODE == auto ]] && ! command -v nft >/dev/null; }; then
+    check_commands iptables
+  elif [[ $KUBE_PROXY_MODE == auto && $KUBERNETES_VERSION == 1.3[0-6].* ]] && ! command -v iptables >/dev/null; then
+    # Before 1.37, "auto" chooses iptables even if nft exists. Such a machine works, so it is not refused.
+    echo "$NODE: iptables is missing, so a reset would leave kube-proxy's rules until the next boot; install iptables"
+  fi
 }
 
 check_kernel_for_kube_proxy() {

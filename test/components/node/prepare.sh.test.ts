@@ -425,13 +425,15 @@ describe("prepare.sh", () => {
             ]);
         });
 
-        it("needs iptables on a new machine before Kubernetes 1.37, where auto chooses that mode", () => {
+        it("accepts but mentions a machine without iptables before Kubernetes 1.37, where auto chooses that mode", () => {
             const older = { ...values, KUBERNETES_VERSION: "1.36.4" };
             node.unstub("iptables");
 
-            assert.match(problems(node.run(checks, older).stderr).join("\n"), /^\[iptables\] [^\n]*$/);
-            node.write("/etc/kubernetes/kubelet.conf", "a kubeconfig");
-            assert.deepEqual(problems(node.run(checks, older).stderr), []);
+            const { stdout, stderr } = node.run(checks, older);
+
+            assert.deepEqual(problems(stderr), []);
+            assert.match(stdout, /iptables is missing/);
+            assert.doesNotMatch(node.run(checks, values).stdout, /iptables is missing/);
         });
 
         it("accepts CNI configuration left by an interrupted join, which is newer than the machine's claim", () => {
