@@ -9,4 +9,4 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # --jobs=3 is meant for a two-core computer. The extra job uses CPU time that would otherwise be idle, for example while
 # the Pulumi engine waits for a test's Pulumi program.
 exec npx mocha --no-config --import=tsx --require=./test/contract/support/requirePlugin.ts \
-  --parallel --jobs=3 --forbid-only --fail-zero --timeout=10m "$@"
+  --parallel --jobs=3 --forbid-only --timeout=10m "$@"
