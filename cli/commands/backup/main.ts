@@ -1,14 +1,16 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
+import { fetchFromMember } from "../../../components/etcd/snapshots/fetch";
+import { takeSnapshot, uploadSnapshot } from "../../../components/etcd/snapshots/take";
 import { displayPath, resultsFolder } from "../../stack/clusterFiles";
 import { etcdMachines } from "../../stack/described";
 import { openCluster } from "../../stack/openCluster";
 import { loginArguments } from "../../stack/ssh";
 import type { Stack } from "../../stack/stack";
-import { fetchFromMember, fetchNamed } from "./fetch";
+import { fetchNamed } from "./fetch";
+import { sshMember } from "./members";
 import type { Request } from "./request";
 import { listInS3, listOutsideS3, newestOf, type Snapshots } from "./snapshots";
-import { takeSnapshot, uploadSnapshot } from "./take";
 
 /** Takes, lists, downloads or test-restores etcd snapshots. Returns the exit code. */
 export async function backUp(stack: Stack, request: Request): Promise<number> {
@@ -16,11 +18,9 @@ export async function backUp(stack: Stack, request: Request): Promise<number> {
         throw new Error("--prove needs Docker on Linux; run it on a Linux computer or in the devcontainer");
     }
     const { cluster, keyFolder } = await openCluster(stack);
-    const members = etcdMachines(cluster, cluster.machines).map((machine) => ({
-        name: machine.name,
-        ssh: loginArguments(machine),
-        keyFolder,
-    }));
+    const members = etcdMachines(cluster, cluster.machines).map((machine) =>
+        sshMember(machine.name, { ssh: loginArguments(machine), keyFolder }),
+    );
     const snapshots = { stack, cluster, members, backups: join(resultsFolder(stack, cluster), "backups") };
     switch (request.action) {
         case "take":
@@ -38,10 +38,14 @@ export async function backUp(stack: Stack, request: Request): Promise<number> {
 }
 
 async function take({ stack, cluster: { bucket }, members, backups }: Snapshots): Promise<void> {
-    const taken = await takeSnapshot(members);
+    const taken = await takeSnapshot(members, "manual", console.error);
     console.log(displayPath(stack, await fetchFromMember(taken, backups)));
-    if (bucket !== undefined && !(await uploadSnapshot(taken))) {
-        throw new Error(`the snapshot is on this computer, but the upload to ${bucket.to} failed`);
+    if (bucket !== undefined) {
+        const output = await uploadSnapshot(taken);
+        if (output === undefined) {
+            throw new Error(`the snapshot is on this computer, but the upload to ${bucket.to} failed`);
+        }
+        process.stderr.write(output);
     }
 }
 

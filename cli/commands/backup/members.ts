@@ -1,79 +1,30 @@
-import { createWriteStream } from "node:fs";
-import { text } from "node:stream/consumers";
-import { pipeline } from "node:stream/promises";
 import { execa } from "execa";
+import type { Member } from "../../../components/etcd/snapshots/members";
 import { sshIsMissing, type SshTarget, strictOptions } from "../../stack/ssh";
 
-/** A machine that runs an etcd member. */
-export interface Member extends SshTarget {
-    readonly name: string;
-}
-
-/** Separates a command's output from anything that the login shell prints before it. */
-const marker = "output of pulumi-kubeadm backup";
-
-/**
- * Runs a command as root on an etcd member's machine. Returns its stdout, or undefined if it fails. Its stderr is shown
- * to the user.
- */
-export async function askMember(member: Member, command: readonly string[], input = ""): Promise<string | undefined> {
-    let answer = "";
-    const isSuccess = await run(member, command, input, async (output) => {
-        answer = await text(output);
-    });
-    return isSuccess ? answer : undefined;
-}
-
-/** Streams a file from an etcd member to disk, since a snapshot can be several gigabytes. Returns true on success. */
-export function copyFromMember(member: Member, path: string, file: string): Promise<boolean> {
-    return run(member, ["cat", path], "", (output) => pipeline(output, createWriteStream(file, { mode: 0o600 })));
-}
-
-async function run(
-    { ssh, keyFolder }: Member,
-    command: readonly string[],
-    input: string,
-    consume: (output: AsyncIterable<Buffer>) => Promise<void>,
-): Promise<boolean> {
-    const remote = `echo; echo '${marker}'; sudo --non-interactive ${command.map(quoted).join(" ")}`;
-    const child = execa("ssh", [...strictOptions(), ...ssh, remote], {
-        cwd: keyFolder,
-        input,
-        stderr: "inherit",
-        buffer: false,
-        reject: false,
-    });
-    try {
-        await consume(afterMarker(child.stdout));
-    } catch (error) {
-        child.kill();
-        throw error;
-    }
-    const { code, exitCode } = await child;
-    if (code === "ENOENT") {
-        throw new Error(sshIsMissing);
-    }
-    return exitCode === 0;
-}
-
-function quoted(word: string): string {
-    return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
-}
-
-/** Skips login banners in SSH output, by dropping everything up to and including the line that contains `marker`. */
-export async function* afterMarker(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-    const line = `\n${marker}\n`;
-    let head: Buffer | undefined = Buffer.alloc(0);
-    for await (const chunk of chunks) {
-        if (head === undefined) {
-            yield chunk;
-            continue;
-        }
-        head = Buffer.concat([head, chunk]);
-        const index: number = head.indexOf(line);
-        if (index !== -1) {
-            yield head.subarray(index + line.length);
-            head = undefined;
-        }
-    }
+/** An etcd member that is reached with OpenSSH. The errors of its commands are shown to the user. */
+export function sshMember(name: string, { ssh, keyFolder }: SshTarget): Member {
+    return {
+        name,
+        run: async (command, input, consume) => {
+            const child = execa("ssh", [...strictOptions(), ...ssh, command], {
+                cwd: keyFolder,
+                input,
+                stderr: "inherit",
+                buffer: false,
+                reject: false,
+            });
+            try {
+                await consume(child.stdout);
+            } catch (error) {
+                child.kill();
+                throw error;
+            }
+            const { code, exitCode } = await child;
+            if (code === "ENOENT") {
+                throw new Error(sshIsMissing);
+            }
+            return exitCode === 0;
+        },
+    };
 }

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { listSnapshots } from "../../../components/etcd/s3/bucket";
+import { askMember, type Member } from "../../../components/etcd/snapshots/members";
 import type { Cluster } from "../../stack/cluster";
 import { displayPath } from "../../stack/clusterFiles";
 import type { Stack } from "../../stack/stack";
-import { askMember, type Member } from "./members";
 
 export const folderOnMachines = "/var/lib/pulumi-kubeadm/etcd-snapshots";
 

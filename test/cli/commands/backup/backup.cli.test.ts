@@ -147,7 +147,7 @@ describe("pulumi-kubeadm backup", () => {
         const run = backup();
 
         assert.equal(run.status, 1);
-        assert.match(run.stderr, /does not match its checksum; run npm run backup again\n$/);
+        assert.match(run.stderr, /does not match its checksum/);
         assert.equal(existsSync(join(folder, `.state/dev/backups/${manual}`)), false);
     });
 

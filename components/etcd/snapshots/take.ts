@@ -10,6 +10,9 @@ const printRevision = `PATH=/usr/local/bin:$PATH; set -o allexport -o pipefail; 
 etcdctl endpoint status --write-out fields | sed --quiet 's/^"Revision" : //p' | grep .
 `;
 
+/** Receives a line of progress. */
+type Say = (line: string) => void;
+
 /** A snapshot file on an etcd member's machine. */
 export interface RemoteSnapshot {
     readonly member: Member;
@@ -18,25 +21,29 @@ export interface RemoteSnapshot {
 
 /**
  * Takes an etcd snapshot on the first member that is healthy. If there is none, as after a loss of quorum, uses the
- * member with the latest revision. That snapshot may be stale.
+ * member with the latest revision. That snapshot may be stale. `reason` becomes part of its name.
  */
-export async function takeSnapshot(members: readonly Member[]): Promise<RemoteSnapshot> {
-    const current = await takeOnFirst(members, ["current"]);
+export async function takeSnapshot(members: readonly Member[], reason: string, say?: Say): Promise<RemoteSnapshot> {
+    const current = await takeOnFirst(members, [reason, "current"], say);
     if (current !== undefined) {
         return current;
     }
-    console.error("no etcd member could take an up-to-date snapshot; trying the member with the latest revision");
-    const latest = await takeOnFirst(await byLatestRevision(members), []);
+    say?.("no etcd member could take an up-to-date snapshot; trying the member with the latest revision");
+    const latest = await takeOnFirst(await byLatestRevision(members), [reason], say);
     if (latest === undefined) {
-        throw new Error("no etcd member could take a snapshot; see their errors above");
+        throw new Error("no etcd member could take a snapshot");
     }
     return latest;
 }
 
-async function takeOnFirst(members: readonly Member[], flags: readonly string[]): Promise<RemoteSnapshot | undefined> {
+async function takeOnFirst(
+    members: readonly Member[],
+    args: readonly string[],
+    say?: Say,
+): Promise<RemoteSnapshot | undefined> {
     for (const member of members) {
-        console.error(`${member.name}: taking a snapshot of etcd`);
-        const path = await askMember(member, [takeScript, "manual", ...flags]);
+        say?.(`${member.name}: taking a snapshot of etcd`);
+        const path = await askMember(member, [takeScript, ...args]);
         if (path !== undefined) {
             return { member, path: path.trim() };
         }
@@ -45,7 +52,7 @@ async function takeOnFirst(members: readonly Member[], flags: readonly string[])
 }
 
 /** The reachable etcd members, sorted by revision, highest first. */
-async function byLatestRevision(members: readonly Member[]): Promise<Member[]> {
+export async function byLatestRevision(members: readonly Member[]): Promise<Member[]> {
     const revisions = await Promise.all(members.map((member) => askMember(member, ["bash", "-s"], printRevision)));
     return members
         .flatMap((member, index) =>
@@ -55,9 +62,7 @@ async function byLatestRevision(members: readonly Member[]): Promise<Member[]> {
         .map(({ member }) => member);
 }
 
-/** Uploads a snapshot from an etcd member's machine to the cluster's S3 bucket. Returns whether that succeeded. */
-export async function uploadSnapshot({ member, path }: RemoteSnapshot): Promise<boolean> {
-    const output = await askMember(member, [uploadScript, path]);
-    process.stderr.write(output ?? "");
-    return output !== undefined;
+/** Uploads a snapshot from its machine to the cluster's S3 bucket. Returns the output, or undefined if that fails. */
+export function uploadSnapshot({ member, path }: RemoteSnapshot): Promise<string | undefined> {
+    return askMember(member, [uploadScript, path]);
 }

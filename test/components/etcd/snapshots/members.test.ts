@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
-import { afterMarker } from "../../../../cli/commands/backup/members";
+import { afterMarker } from "../../../../components/etcd/snapshots/members";
 
 describe("afterMarker", () => {
     it("drops the login shell's greeting and nothing else, wherever the chunks are split", async () => {
