@@ -246,6 +246,9 @@ config:
   restoreFrom:
     description: "The etcd snapshot to restore: a path on this computer or an s3:// URL; for example .state/dev/backups/etcd-20261121T130049Z-manual.db"
     default: ""
+  restoreFromCluster:
+    description: "Allows restoreFrom to name a snapshot of another cluster: the one with this name; for example production"
+    default: ""
   mirror:
     description: Base URL (https://, http:// or file://) of a mirror to use instead of the upstream download sites; for example https://mirror.example.com
     default: ""

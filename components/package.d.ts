@@ -63,7 +63,8 @@ export interface KubeadmClusterArgs {
     /**
      * Confirms changes that would otherwise be refused because they lose data. List the names of the things to
      * delete, such as the pool `worker`, the node `worker-2` or the private key `etcd-key`. Each entry confirms
-     * only one update, and may stay in the list afterwards.
+     * only one update, and may stay in the list afterwards. A repeated request needs the cluster's serial, as in
+     * `worker-2@7`.
      */
     confirmDeletion?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -353,6 +354,10 @@ export interface KubeadmClusterArgs {
      * up` rebuild all machines and restore the snapshot.
      */
     restoreFrom?: pulumi.Input<string>;
+    /**
+     * Allows `restoreFrom` to name a snapshot of another cluster: the one with this name.
+     */
+    restoreFromCluster?: pulumi.Input<string>;
     /**
      * Base URL (`https://`, `http://` or `file://`) of a mirror to use instead of the upstream download sites.
      * `npm start` also downloads its own tools from the mirror; from a `file://` mirror, only on platform `local`.

@@ -27,6 +27,9 @@ export interface Effect extends Impact {
     readonly cause: string;
 }
 
+/** Shown instead of node names when a change affects the whole cluster, such as an addon upgrade. */
+export const wholeCluster = "the cluster";
+
 /** Returns a list with one `Effect` on `nodes`, or an empty list if there are no nodes. */
 export function effectOn(nodes: readonly string[], impact: Impact | string, cause = ""): Effect[] {
     return nodes.length === 0 ? [] : [{ nodes, ...(typeof impact === "string" ? { text: impact } : impact), cause }];

@@ -123,7 +123,8 @@ export const clusterKeys = {
     /**
      * Confirms changes that would otherwise be refused because they lose data. List the names of the things to delete,
      * such as the pool `worker`, the node `worker-2` or the private key `etcd-key`. Each entry confirms only one
-     * update, and may stay in the list afterwards. See [protection](tasks/protection.md).
+     * update, and may stay in the list afterwards. A repeated request needs the cluster's serial, as in `worker-2@7`.
+     * See [protection](tasks/protection.md).
      */
     confirmDeletion: { type: "list of text", read: textList, default: [], example: "[worker-2]" },
     /** How many nodes of the pool `worker` may be unavailable at a time; percentages are rounded up. */
@@ -537,6 +538,8 @@ export const clusterKeys = {
         absent: "none",
         example: ".state/dev/backups/etcd-20261121T130049Z-manual.db",
     },
+    /** Allows `restoreFrom` to name a snapshot of another cluster: the one with this name. */
+    restoreFromCluster: { type: "text", read: word, absent: "none", example: "production" },
     /**
      * Base URL (`https://`, `http://` or `file://`) of a mirror to use instead of the upstream download sites.
      * `npm start` also downloads its own tools from the mirror; from a `file://` mirror, only on platform `local`.

@@ -205,6 +205,7 @@ describe("the program", () => {
         assert.match(origin, /^1: \/.*etcd\.db, sha256 [0-9a-f]{12}$/);
         assert.deepEqual([init.triggers, sameInit.triggers], [[origin], [origin]]);
         assert.match(String(init.stdin), /^SNAPSHOT_CHECKSUM='[0-9a-f]{64}'$/m);
+        assert.match(String(init.stdin), /^CLAIM='\d+-\w+'$/m);
         assert.doesNotMatch(String(sameInit.stdin), /SNAPSHOT_CHECKSUM/);
         assert.deepEqual(sameFacts, after);
         assert.deepEqual(taken.restore, { ...after.restore, from: "" });

@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { stateFormat } from "../components/changes/clusterFacts";
 import { bastionKeyOf } from "./support/awsOutputs";
+import { caCertificate } from "./support/caCertificate";
 import { configuredProgram } from "./support/configuredProgram";
+import { configMap, etcdDatabase } from "./support/etcdDatabase";
 import { hostKeys, hostsOf } from "./support/hosts";
-import { type Mistake, refusesAll, simulate, useOutdatedState } from "./support/mockStack";
+import { type Mistake, type MockStack, refusesAll, simulate, useOutdatedState } from "./support/mockStack";
 import { programLog } from "./support/programLog";
 import { localVolume } from "./support/simulatedCluster";
 import { snapshot, snapshotFile } from "./support/snapshot";
@@ -14,6 +16,8 @@ const settings = { platform: "hosts", hosts, hostsKey: bastionKeyOf("none"), wor
 const noWorkers = { workerNodes: 0, hosts: hostsOf(names.slice(0, 4)) };
 const flag = { apiServerExtraArgs: { "max-requests-inflight": "500" } };
 const restoreFrom = snapshotFile(snapshot());
+const restore = { restoreFrom, confirmDeletion: ["stack"] };
+const otherDatabase = etcdDatabase([configMap("kube-root-ca.crt", { "ca.crt": caCertificate })]);
 
 const mistakes: readonly Mistake[] = [
     {
@@ -54,7 +58,8 @@ const mistakes: readonly Mistake[] = [
             return stack.up({ replace: ["worker-1"], confirmDeletion: ["worker-1"] });
         },
         edit: { hosts: { ...hosts, "worker-1": { address: "10.0.0.9", hostKey: hostKeys[9] } } },
-        refusal: /add worker-1 to confirmDeletion once more/,
+        refusal: /add worker-1@3 to confirmDeletion/,
+        wayOut: (stack) => stack.up({ confirmDeletion: ["worker-1@3"] }),
     },
     {
         title: "a restore over the live cluster",
@@ -65,6 +70,66 @@ const mistakes: readonly Mistake[] = [
             const log = await programLog("preview", () => stack.up());
             assert.match(JSON.stringify(log), /\(restoreFrom\)/);
         },
+    },
+    {
+        title: "an old stack file with a restore and its confirmation",
+        given: carriesOut(restore),
+        edit: restore,
+        refusal: /repeats an earlier request.* add stack@3 to confirmDeletion/,
+        wayOut: async (stack) => {
+            const again = { restoreFrom, confirmDeletion: ["stack@3"] };
+            await carriesOut(again)(stack);
+            await stack.refuses(again, /add stack@4 to/);
+        },
+    },
+    {
+        title: "the same snapshot under another name, while the API is down",
+        given: async (stack) => {
+            await carriesOut(restore)(stack);
+            stack.simulate("error", "connection refused");
+        },
+        edit: { ...restore, restoreFrom: snapshotFile(snapshot()) },
+        refusal: /add stack@3 to/,
+    },
+    {
+        title: "an old stack file that drops all workers again",
+        given: carriesOut({ withoutNodes: ["worker-1"], confirmDeletion: ["worker"] }),
+        edit: { withoutNodes: ["worker-1"], confirmDeletion: ["worker"] },
+        refusal: /add worker@4 to/,
+    },
+    {
+        title: "a revert of a restore that has almost finished",
+        given: (stack) => stack.up(restore, "stack-state-record"),
+        edit: { restoreFrom: undefined },
+        refusal: /restoreFrom: .* cannot be cancelled; set restoreFrom to \S+etcd\.db again/,
+        wayOut: (stack) => stack.up({ restoreFrom }),
+    },
+    {
+        title: "a revert of an unfinished replacement, whose new machine has a volume",
+        given: async (stack) => {
+            await stack.up({ replace: ["worker-1"] }, "stack-state-record");
+            stack.simulate("volume", localVolume);
+        },
+        edit: { replace: undefined },
+        refusal: /worker-1 holds the local volumes.* add worker-1@2 to/,
+    },
+    {
+        title: "an outdated state that still has a removal to do",
+        given: async (stack) => {
+            const { resources } = stack.state;
+            await stack.up({ withoutNodes: ["worker-1"], confirmDeletion: ["worker"] });
+            const failed = { ...stack.state, resources: { ...resources, ...stack.state.resources } };
+            await stack.up({ withoutNodes: undefined });
+            stack.state = failed;
+        },
+        edit: { withoutNodes: ["worker-1"] },
+        refusal: /this Pulumi state is outdated/,
+    },
+    {
+        title: "another cluster's snapshot",
+        edit: { ...restore, restoreFrom: snapshotFile(snapshot({ database: otherDatabase })) },
+        refusal: /another cluster.* set restoreFromCluster to kubernetes/,
+        wayOut: (stack) => stack.up({ restoreFromCluster: "kubernetes" }),
     },
     {
         title: "a restore because the VPN is down",
@@ -146,6 +211,14 @@ const mistakes: readonly Mistake[] = [
 describe("the program, when its operator makes mistakes,", () => {
     refusesAll(configuredProgram, settings, mistakes);
 });
+
+/** For `given`: applies an edit, and then removes its lines in a second update. */
+function carriesOut(edit: Readonly<Record<string, unknown>>): (stack: MockStack) => Promise<void> {
+    return async (stack) => {
+        await stack.up(edit);
+        await stack.up(Object.fromEntries(Object.keys(edit).map((key) => [key, undefined])));
+    };
+}
 
 function withNewKeys(...machines: readonly string[]): { readonly hosts: unknown } {
     const changed = machines.map((name, index) => [name, { ...hosts[name], hostKey: hostKeys[8 + index] }] as const);

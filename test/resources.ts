@@ -1,3 +1,4 @@
+import crypto from "node:crypto";
 import { cpSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -35,6 +36,7 @@ const stacks: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 async function main([wanted]: readonly string[]): Promise<void> {
     mock.timers.enable({ apis: ["Date"], now: new Date("2026-01-01") });
+    mock.method(crypto, "randomUUID", () => "0");
     for (const [kind, config] of Object.entries(stacks)) {
         print(kind, (await resourcesOf(config)).resources, wanted);
     }

@@ -39,6 +39,7 @@ export function descriptions(cluster: ClusterSteps): Description[] {
     return [
         ...components
             .filter(({ op, urn }) => op === "update" && ![nodeType, documentType].includes(typeOf(urn)))
+            .filter(({ urn }) => typeOf(urn) !== "kubeadm:index:StateRecord")
             .map((step) => ({ name: machineOf(step.urn), ...inputsOf(step) })),
         ...stayingNodes(cluster).map((name) => describeNode(name, nodes, documents)),
     ];

@@ -1,12 +1,12 @@
 import { announcementsIn } from "../../components/changes/announcement";
 import { allMachines } from "../../components/changes/restores";
 import { componentType } from "../../components/kubeadmCluster/findInState";
-import type { Effect } from "../../config/effects";
+import { type Effect, wholeCluster } from "../../config/effects";
 import { byFirstNode, byNumber } from "./names";
 import { type ClusterSteps, newNodes } from "./nodes";
 import { isOptionalAddon, optionalAddonChanges } from "./optionalAddons";
 import { machineOf, nameOf, parentOf, type Preview, type Step, typeOf } from "./preview";
-import { unannouncedRemovals } from "./removals";
+import { unannouncedRemovals, unannouncedResets } from "./removals";
 import { reruns } from "./reruns";
 import { awsChanges, otherChanges, type ResourceChange, unannouncedRefreshes } from "./resources";
 import { inUpdateOrder, kindOf } from "./updateOrder";
@@ -35,7 +35,9 @@ export interface Happening {
  */
 export function happenings(preview: Preview & ClusterSteps): Happening[] {
     const effects = announcementsIn(preview.diagnostics).flatMap(({ effect }) => effect ?? []);
-    const announced = effects.filter(({ removes }) => !removes).map(happeningOf);
+    const announced = [...effects.filter(({ removes }) => !removes), ...unannouncedResets(preview, effects)].map(
+        happeningOf,
+    );
     const removals = effects.filter(({ removes }) => removes);
     // Adopting (importing) an existing cluster creates Pulumi resources for machines and addons that already run. Do
     // not report those as new.
@@ -170,9 +172,6 @@ function uploadChanges(steps: readonly Step[]): Happening[] {
         ...group(uploads, "delete", "stops uploading etcd snapshots to S3; uploaded snapshots are kept"),
     ];
 }
-
-/** Shown instead of node names when a change affects the whole cluster, such as an addon upgrade. */
-export const wholeCluster = "the cluster";
 
 /** Maps an addon change to a note about its effect on workloads. */
 const addonsNoticed: Readonly<Record<string, string>> = {

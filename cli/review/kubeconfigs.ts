@@ -1,4 +1,5 @@
-import { type Happening, wholeCluster } from "./happenings";
+import { wholeCluster } from "../../config/effects";
+import type { Happening } from "./happenings";
 import { nameOf, parentOf, type Step, typeOf } from "./preview";
 
 /** Lists the entries of the `kubeconfigs` config key that are added, changed, renewed or revoked, sorted by name. */

@@ -1,4 +1,7 @@
+import { dataLoss } from "../../components/changes/dataLoss";
 import { removalEffects } from "../../components/changes/removalEffects";
+import { auxiliaryReplaced, auxiliaryReset } from "../../components/changes/replacementEffects";
+import { allMachines } from "../../components/changes/restores";
 import { type Effect, effectOn } from "../../config/effects";
 import { byNumber } from "./names";
 import { type ClusterSteps, declaredNodes, nodesWith } from "./nodes";
@@ -32,11 +35,57 @@ export function unannouncedRemovals(cluster: ClusterSteps, announced: readonly E
         .sort(byNumber);
     const of = (kind: ReturnType<typeof kindOf>): string[] => left.filter((name) => kindOf(name) === kind);
     const removed = { member: of("member"), controlPlane: of("controlPlane"), worker: of("worker"), instances: [] };
-    const clears = deleted.some((urn) => typesOf(urn).includes("kubeadm:platforms:HostMachine"));
+    const clears = deleted.some(isOfHost);
     return [
         ...removalEffects(removed, { clears }),
         ...effectOn(of("support"), { text: "the machine is removed", irreversible: true }),
     ];
+}
+
+/**
+ * Finds machines that Pulumi will reset, and nodes that it will evict, although no edit in `announced` says so. The
+ * cause may be `--replace`, a tainted resource, or an edit that was reverted halfway.
+ */
+export function unannouncedResets({ steps }: ClusterSteps, announced: readonly Effect[]): Effect[] {
+    const known = announced
+        .filter(
+            ({ dataLost, text }) =>
+                dataLost !== undefined || [auxiliaryReplaced, auxiliaryReset].some((each) => text.includes(each)),
+        )
+        .flatMap(({ nodes }) => nodes);
+    if (known.includes(allMachines)) {
+        return [];
+    }
+    const others = (names: readonly string[]): string[] =>
+        [...new Set(names)].filter((name) => isMachineName(name) && !known.includes(name)).sort(byNumber);
+    const replaced = steps.filter(({ op }) => op.includes("replace")).map(({ urn }) => urn);
+    const reset = others(replaced.filter(isMachineResource).map(platformMachineOf));
+    const evicted = others(replaced.flatMap((urn) => /^(.+)-admit$/.exec(nameOf(urn))?.[1] ?? []));
+    const [text, disks] = replaced.some(isOfHost)
+        ? [auxiliaryReset, "reused" as const]
+        : [auxiliaryReplaced, "deleted" as const];
+    const cause = "Pulumi replaces its resource";
+    const of = (names: readonly string[], kind: string): string[] => names.filter((name) => kindOf(name) === kind);
+    return [
+        ...effectOn(of(reset, "support"), { text, irreversible: true }, cause),
+        ...(["member", "controlPlane", "worker"] as const).flatMap((kind) => {
+            const drains = kind !== "member";
+            const leaves = drains ? "the node is drained and leaves the cluster" : "the member leaves etcd";
+            const onlyEvicted = of(evicted, kind).filter((name) => !reset.includes(name));
+            return [
+                ...effectOn(
+                    of(reset, kind),
+                    { text: `${leaves}, and ${text}`, drains, ...dataLoss(kind, disks) },
+                    cause,
+                ),
+                ...effectOn(onlyEvicted, { text: leaves, drains, irreversible: true }, cause),
+            ];
+        }),
+    ];
+}
+
+function isOfHost(urn: string): boolean {
+    return typesOf(urn).includes("kubeadm:platforms:HostMachine");
 }
 
 function isMachineResource(urn: string): boolean {

@@ -1,5 +1,6 @@
+import { wholeCluster } from "../../config/effects";
 import type { DocumentChange } from "./documents";
-import { affectsAllMachines, type Happening, wholeCluster } from "./happenings";
+import { affectsAllMachines, type Happening } from "./happenings";
 import { inCluster, namesInShort } from "./names";
 import type { Review } from "./review";
 

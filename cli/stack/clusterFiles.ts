@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { onExit } from "signal-exit";
+import { resultsPath } from "../../base/resultsPath";
 import type { Cluster } from "./cluster";
 import { makePrivateFolder, replaceFile } from "./files";
 import { proxyCommand } from "./ssh";
@@ -55,11 +56,7 @@ export function removeAtExit(folder: string): void {
 /** Creates and returns the folder for a cluster's backups and reports. */
 export function resultsFolder(stack: Stack, { component }: Pick<Cluster, "component">): string {
     makeStackFolder(stack);
-    if (component === undefined) {
-        return stack.folder;
-    }
-    // Escape the name of the KubeadmCluster component, since it may contain slashes or start with a dot.
-    const folder = join(stack.folder, "clusters", encodeURIComponent(component).replace(/^\./, "%2E"));
+    const folder = join(stack.folder, resultsPath(component));
     makePrivateFolder(folder);
     return folder;
 }

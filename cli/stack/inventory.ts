@@ -2,6 +2,7 @@ import { parseAllDocuments } from "yaml";
 import { metricsApi } from "../../components/addons/metricsServerManifest";
 import type { Located } from "../../components/addons/releases/apiResources";
 import { fieldManager } from "../../components/addons/releases/release";
+import { ownClaims, type SavedAttempt, type StateCopy } from "../../components/changes/claims";
 import { type Pool, poolOfName } from "../../config/pools";
 import type { Cluster, ExportedResource } from "./cluster";
 import { kubeadmObjects, type Manifest, objectOf, type OwnedObject, stubOf } from "./ownedObjects";
@@ -9,13 +10,11 @@ import { kubeadmObjects, type Manifest, objectOf, type OwnedObject, stubOf } fro
 export type NodeSettings = Pick<Pool, "labels" | "taints">;
 
 /** The Kubernetes objects and node settings that pulumi-kubeadm manages, according to the Pulumi state. */
-export interface Inventory {
+export interface Inventory extends StateCopy {
     readonly objects: readonly OwnedObject[];
     /** Each node's settings, by Node name. */
     readonly nodes: ReadonlyMap<string, NodeSettings>;
     readonly sysctls: Readonly<Record<string, string | number>>;
-    /** The stack's revision number: a counter that increases with each `pulumi up` that changes the configuration. */
-    readonly serial: number;
     /** Looks up the URN of a Command resource by its short name, such as "dns" for the resource "CLUSTER-dns". */
     readonly urnOf: (step: string) => string | undefined;
 }
@@ -48,7 +47,9 @@ export function inventoryOf(cluster: Cluster, resources: readonly ExportedResour
     };
     // Read the stack's revision number from the resource that stores it. The copy in the stack outputs is only a
     // fallback, because it can be stale after an update that skipped some resources.
-    const revision = byName("pulumi:index:Stash").get(`${facts.clusterName}-state-revision`)?.inputs?.["input"];
+    const [revision, attempt] = ["revision", "claim"].map(
+        (name) => byName("pulumi:index:Stash").get(`${facts.clusterName}-state-${name}`)?.inputs?.["input"],
+    );
     const hasNodeDns = nodes.length > 1 || (facts.autoscalingPools ?? []).length > 0;
     const firstControlPlane = nodes.find(({ role }) => role === "control-plane")?.name ?? "";
     const objects = [
@@ -66,7 +67,8 @@ export function inventoryOf(cluster: Cluster, resources: readonly ExportedResour
         objects: objects.filter(({ step }) => urnOf(step) !== undefined),
         nodes: new Map(nodes.map(({ name, nodeName = name }) => [nodeName, settingsOf(name)])),
         sysctls: facts.settings?.sysctls ?? {},
-        serial: (revision as { serial: number } | undefined)?.serial ?? facts.serial ?? 0,
+        ...((revision as Omit<StateCopy, "claims"> | undefined) ?? { serial: facts.serial ?? 0, digest: "" }),
+        claims: ownClaims(attempt as SavedAttempt | undefined),
         urnOf,
     };
 }

@@ -27,7 +27,7 @@ import { proxyOf } from "../../config/proxy";
  * Keeps older releases of pulumi-kubeadm from updating a cluster that a newer release has updated. Increase this number
  * when adding a Pulumi resource that older releases would delete.
  */
-export const stateFormat = 4;
+export const stateFormat = 5;
 
 /** Configuration keys that can be changed on running nodes. */
 const settingKeys = namesWith(keys, "setting");
@@ -79,6 +79,8 @@ export interface ClusterFacts
      * The entries of the config key `confirmDeletion` that have already allowed a deletion and cannot allow another.
      */
     readonly confirmed?: readonly string[];
+    /** The destructive requests of earlier updates; see requests.ts. Absent if there were none. */
+    readonly carriedOut?: readonly string[];
     readonly deletionProtection?: boolean;
     readonly kubernetesVersion: string;
     /** Names of the control planes. */
@@ -223,7 +225,7 @@ function isFacts(value: unknown): value is ClusterFacts {
     }
     const given = new Map<string, unknown>(Object.entries(value));
     return (
-        [1, 2, 3, stateFormat].some((format) => given.get("schema") === format) &&
+        [1, 2, 3, 4, stateFormat].some((format) => given.get("schema") === format) &&
         typeof given.get("settings") === "object" &&
         requiredStringFields.every((key) => typeof given.get(key) === "string") &&
         ["controlPlaneNodes", "workerNodes"].every((key) => Array.isArray(given.get(key)))

@@ -12,6 +12,7 @@ import type { ClusterFacts } from "./clusterFacts";
 const ignored: readonly string[] = [
     "replace",
     "restoreFrom",
+    "restoreFromCluster",
     "confirmDeletion",
     "deletionProtection",
     "etcdSnapshotsReadLogin",

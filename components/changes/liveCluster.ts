@@ -4,7 +4,7 @@ import type { Connection } from "../machine/machine";
 import { Script } from "../machine/script";
 import type { Storage, VolumeSpec } from "./localVolumes";
 
-const readCluster = new Script("components/cluster/read-cluster.sh", "kubectl-once.sh");
+const readCluster = new Script("components/cluster/read-cluster.sh", "kubectl-once.sh", "state.sh");
 
 /**
  * The possible results of contacting the API server through a machine, from most to least conclusive:
@@ -23,29 +23,42 @@ export interface LiveCluster extends Storage {
      * detect a Pulumi state that is outdated or belongs to another cluster.
      */
     readonly record: Readonly<Record<string, string>> | undefined;
-    /** The response body for each of `LiveClusterArgs.paths`, in the same order; absent if no path was read. */
+    /** The resourceVersion of that ConfigMap. */
+    readonly version?: string | undefined;
+    /** The claim of an unfinished update, as the admin machine has it. */
+    readonly lock?: string | undefined;
+    /** The machine that answered, as a list of zero or one items. Do not log it. */
+    readonly via?: readonly Connection[];
+    /** The response body for each of `Query.paths`, in the same order; absent if no path was read. */
     readonly bodies?: readonly (string | undefined)[];
 }
 
-export interface LiveClusterArgs {
-    /** The machines to query, in groups. A group is tried only if no earlier group reached the API. */
-    readonly groups: readonly (readonly Connection[])[];
-    readonly kubeconfig: string;
-    readonly withVolumes: boolean;
+/** What to read besides the record of the state. */
+export interface Query {
+    readonly withVolumes?: boolean;
     /** Kubernetes API paths to GET. The responses are returned in `LiveCluster.bodies`. */
     readonly paths?: readonly string[];
 }
 
+export interface LiveClusterArgs extends Query {
+    /** The machines to query, in groups. A group is tried only if no earlier group reached the API. */
+    readonly groups: readonly (readonly Connection[])[];
+    readonly kubeconfig: string;
+}
+
 /** Reads the cluster over SSH, and changes nothing. */
 export async function readLiveCluster(
-    { groups, kubeconfig, withVolumes, paths = [] }: LiveClusterArgs,
+    { groups, kubeconfig, withVolumes = false, paths = [] }: LiveClusterArgs,
     opts: pulumi.InvokeOptions,
 ): Promise<LiveCluster> {
     const values = { NODE: "the cluster", KUBECONFIG_TEXT: kubeconfig, WITH_VOLUMES: withVolumes, API_PATHS: paths };
     let best = parseLiveCluster("");
     for (const group of groups) {
-        const outputs = await Promise.all(group.map((machine) => askMachine(machine, readCluster, values, opts)));
-        best = outputs.map(parseLiveCluster).reduce(moreConclusive, best);
+        const answers = group.map(async (machine): Promise<LiveCluster> => ({
+            ...parseLiveCluster(await askMachine(machine, readCluster, values, opts)),
+            via: [machine],
+        }));
+        best = (await Promise.all(answers)).reduce(moreConclusive, best);
         if (best.api === "live") {
             break;
         }
@@ -54,7 +67,8 @@ export async function readLiveCluster(
 }
 
 function moreConclusive(one: LiveCluster, other: LiveCluster): LiveCluster {
-    return verdicts.indexOf(other.api) < verdicts.indexOf(one.api) ? other : one;
+    const better = verdicts.indexOf(other.api) < verdicts.indexOf(one.api) ? other : one;
+    return { ...better, lock: one.lock ?? other.lock };
 }
 
 /** Parses the output of read-cluster.sh, and ignores other lines such as login banners. */
@@ -72,6 +86,8 @@ export function parseLiveCluster(output: string): LiveCluster {
         api,
         ...(bodies.length === 0 ? {} : { bodies }),
         record: rows(/^record (\{.*)$/gm).map(([json = ""]) => textMap(json))[0],
+        version: rows(/^version (\d+)$/gm)[0]?.[0],
+        lock: /^lock (\d+-[0-9a-f]+)$/m.exec(output)?.[1],
         volumes: rows(/^volume (\{.*)$/gm).map(([json = ""]) => JSON.parse(json) as VolumeSpec),
         nodes: Object.fromEntries(rows(/^node (\S+) (\{.*)$/gm).map(([name = "", json = ""]) => [name, textMap(json)])),
         mounts: rows(/^pod (\S+) (\S+) (\S.*)$/gm).flatMap(([node = "", namespace = "", claims = ""]) =>

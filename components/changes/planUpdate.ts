@@ -1,6 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
-import { throwAll } from "../../base/problems";
+import { ProblemsError, throwAll } from "../../base/problems";
 import type { ClusterConfig } from "../../config/clusterConfig";
+import { messageOf } from "../../config/values/readers";
+import { readSnapshotContent, type SnapshotContent } from "../etcd/snapshotContent";
 import { noSnapshot, type Snapshot } from "../etcd/snapshotFile";
 import { snapshotToRestore } from "../etcd/snapshotToRestore";
 import { requireAgent } from "../machine/sshAgent";
@@ -8,7 +10,9 @@ import { type KeyPlan, neverRotated, positionOf } from "../pki/versions";
 import { endpointForNodes } from "../platforms/platforms";
 import { adoptionFacts, adoptionProblems } from "./adoption";
 import { advise } from "./announce";
+import { beginUpdate } from "./beginUpdate";
 import { type ClusterFacts, facts, parseFacts } from "./clusterFacts";
+import { sshLink } from "./clusterLink";
 import { keySourceRules, planKeys } from "./keyPlan";
 import type { Resources } from "./lastOutputs";
 import { recognizeMachines } from "./newHostKeys";
@@ -18,6 +22,7 @@ import { asksForRestore, neverRestored } from "./restores";
 import { rotationRules } from "./rotation";
 import { type Approval, approve, firstApproval } from "./safeguards";
 import { hasClaims, isInitialized, savedKeys, savedState } from "./savedState";
+import { type Restorer, snapshotRules } from "./snapshotRules";
 import { validateUpdate } from "./updateRules";
 import { verifyAdoption } from "./verifyAdoption";
 
@@ -39,11 +44,14 @@ interface Change {
     readonly keyPlan: KeyPlan;
 }
 
+export interface Plan extends Change {
+    readonly approval: Approval;
+    /** Call it with the stored claim before declaring any step; see `beginUpdate`. Absent for the first update. */
+    readonly begin?: (claim: string) => Promise<void>;
+}
+
 /** Compares the configuration with the Pulumi state and the running cluster. Throws if the update must not start. */
-export async function planUpdate(
-    request: UpdateRequest,
-    opts: pulumi.InvokeOptions,
-): Promise<Change & { readonly approval: Approval }> {
+export async function planUpdate(request: UpdateRequest, opts: pulumi.InvokeOptions): Promise<Plan> {
     const { config, resources, prefix } = request;
     if (config.hostsAgent === true && !pulumi.runtime.isDryRun()) {
         requireAgent();
@@ -51,17 +59,22 @@ export async function planUpdate(
     const change = await validChange(request, opts);
     const { before, after, keyPlan } = change;
     const { given = {} } = keyPlan.sources.get(neverRotated.version) ?? {};
-    if (before === undefined) {
+    const state = before && savedState(resources, before, prefix);
+    const restored = change.isRestored
+        ? await verifiedContent(change.snapshot, { config, keyPlan, state }, opts)
+        : undefined;
+    if (before === undefined || state === undefined) {
         if (after.adoption === undefined) {
-            return { ...change, approval: firstApproval };
+            return { ...change, approval: firstApproval() };
         }
         // Lock out any stack that managed this cluster before, by raising the cluster's `serial` (revision number).
         // That stack's own serial is then lower than the cluster's, so its updates are refused as outdated.
         const { serial, conversions } = await verifyAdoption(config, after, given, opts);
-        return { ...change, after: { ...after, conversions }, approval: { ...firstApproval, serial: serial + 1 } };
+        return { ...change, after: { ...after, conversions }, approval: firstApproval(serial + 1) };
     }
-    const state = savedState(resources, before, prefix);
-    const approval = await approve({ ...request, before, after, state }, opts);
+    const update = { ...request, before, after, state, restored };
+    const cluster = sshLink(update, opts);
+    const approval = await approve(update, cluster);
     if (before.adoption === "observe" && after.adoption === "manage" && !hasClaims(resources, prefix)) {
         await verifyAdoption(config, after, given, opts);
     }
@@ -70,7 +83,27 @@ export async function planUpdate(
             await advise(line, opts.parent);
         }
     }
-    return { ...change, approval };
+    return { ...change, approval, begin: (claim) => beginUpdate(update, approval, claim, cluster) };
+}
+
+async function verifiedContent(
+    { file }: Snapshot,
+    restorer: Restorer,
+    opts: pulumi.InvokeOptions,
+): Promise<SnapshotContent> {
+    let content: SnapshotContent;
+    try {
+        content = readSnapshotContent(file);
+    } catch (error) {
+        throw new ProblemsError("this change", [
+            `restoreFrom: ${file} cannot be read (${messageOf(error)}); use another snapshot`,
+        ]);
+    }
+    throwAll("this change", snapshotRules(content, restorer));
+    if (content.authorities.length === 0) {
+        await advise("the snapshot's ConfigMaps are not readable, so it may be of another cluster", opts.parent);
+    }
+    return content;
 }
 
 async function validChange(

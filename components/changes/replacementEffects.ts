@@ -72,6 +72,8 @@ function effectsByRole(
 
 /** The preview's text for replacing a machine that is not a node, such as a load balancer or bastion. */
 export const auxiliaryReplaced = "the machine is replaced";
+/** The same on a platform that reuses the machine. */
+export const auxiliaryReset = "the machine is reset and set up again";
 
 /** Returns a [config key, preview text] pair for each reason to replace a load balancer, bastion or admin machine. */
 export function auxiliaryReplacements(
@@ -80,7 +82,7 @@ export function auxiliaryReplacements(
     name: string,
 ): (readonly [string, string])[] {
     const { clears, sizeKey } = platforms[after.platform];
-    const requested = clears ? "the machine is reset and set up again" : auxiliaryReplaced;
+    const requested = clears ? auxiliaryReset : auxiliaryReplaced;
     return [
         ...(movedNodes(before, after).includes(name) ? [["hosts", auxiliaryReplaced] as const] : []),
         ...(requestedReplacements(before, after).includes(name) ? [["replace", requested] as const] : []),

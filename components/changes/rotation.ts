@@ -49,7 +49,7 @@ export function rotationRules(
         ...(others.length === 0
             ? []
             : [
-                  `rotation: a phase change cannot be combined with ${others.join(" and ")}; split this into two updates`,
+                  `rotation: a phase change cannot be combined with ${others.join(" and ")}; split this into two updates, and in the first keep ${asConfig(current)}`,
               ]),
         ...(keys === 0 ? [] : newKeyRules(current, after, keys + 1)),
     ];

@@ -1,178 +1,182 @@
-import * as pulumi from "@pulumi/pulumi";
-import { admin, loadBalancer } from "../../base/machinesInFront";
+import { isDeepStrictEqual } from "node:util";
 import { throwAll } from "../../base/problems";
-import type { Connection } from "../machine/machine";
+import type { ClusterConfig } from "../../config/clusterConfig";
+import type { SnapshotContent } from "../etcd/snapshotContent";
 import { type Fingerprints, lostKeysProblem, trustedKeyNames } from "../pki/fingerprints";
 import { neverRotated } from "../pki/versions";
-import { configuredConnection } from "../platforms/hosts/identity";
-import type { ClusterConfig } from "../../config/clusterConfig";
-import { advise } from "./announce";
 import { changeEffects } from "./changeEffects";
-import type { ClusterFacts } from "./clusterFacts";
+import { type Attempt, noClaim, ownClaims } from "./claims";
+import type { ClusterLink } from "./clusterLink";
 import { configDigest } from "./configDigest";
-import {
-    configuredDeletions,
-    type Deletion,
-    leavingNodes,
-    splitConfirmations,
-    unconfirmed,
-} from "./deletionProtection";
-import { type LiveCluster, readLiveCluster } from "./liveCluster";
-import { localClaims } from "./localVolumes";
+import { discardedClaims, splitConfirmations, unconfirmed, usedAfter } from "./confirmations";
+import { configuredDeletions, leavingNodes, liveDeletions } from "./deletions";
+import type { LiveCluster } from "./liveCluster";
 import { ownershipProblems } from "./ownership";
 import type { LastOutputs } from "./remembered";
+import { carriedOut, requestsOf } from "./requests";
 import { isRestored } from "./restores";
 import type { ReadApi } from "./risks";
 import type { SavedState } from "./savedState";
+import {
+    abandonedRestoreRules,
+    attemptedRequests,
+    pendingRemovals,
+    type Transition,
+    unfinishedAttempt,
+} from "./unfinished";
 import { checkUpgrade } from "./upgradeCheck";
 
 /** The inputs of the safety checks that run before an existing cluster is updated. */
-export interface Update {
+export interface Update extends Transition {
     readonly config: ClusterConfig;
     readonly releases?: readonly object[];
-    readonly before: ClusterFacts;
-    readonly after: ClusterFacts;
     readonly state: SavedState;
     readonly last: LastOutputs;
+    /** The snapshot that the update restores, if any. */
+    readonly restored?: SnapshotContent | undefined;
 }
 
-/** The values that a completed `pulumi up` saves in the stack outputs for the next update's safety checks. */
+/** The result of the safety checks. */
 export interface Approval {
     readonly serial: number;
     /** Fingerprints of the cluster's keys (such as the CA keys), used to detect a lost or changed key. */
     readonly keys: Fingerprints;
-    /**
-     * The entries of the config key `confirmDeletion` that have already allowed a deletion and cannot allow another.
-     */
-    readonly confirmed: readonly string[];
+    /** What `facts` says once the update has completed; see `ClusterFacts`. */
+    readonly history: { readonly confirmed: readonly string[]; readonly carriedOut?: readonly string[] };
+    /** The state's last attempt again, if the update changes nothing. */
+    readonly attempt: Attempt;
+    /** What the cluster answered. Absent if the update changes nothing, or is the first. */
+    readonly live?: LiveCluster;
 }
 
-/** The initial values for the first `pulumi up`, which has no earlier state to check. */
-export const firstApproval: Approval = { serial: 1, keys: {}, confirmed: [] };
+/** The values for the first `pulumi up`, which has no earlier state to check. */
+export function firstApproval(serial = 1): Approval {
+    return { serial, keys: {}, history: { confirmed: [] }, attempt: { serial, follows: [], requests: [] } };
+}
 
 /**
  * Throws if the Pulumi state does not match the running cluster, or if the update violates `deletionProtection`.
  * Runs before any resource is registered. Contacts the cluster only if the update changes something.
  */
-export async function approve(update: Update, opts: pulumi.InvokeOptions): Promise<Approval> {
-    const { config, before, after, state } = update;
-    const confirmations = splitConfirmations(config.confirmDeletion, before.confirmed ?? []);
-    // Do not check the keys that a key rotation is retiring: an interrupted update may already have deleted them.
-    const trusted = trustedKeyNames(after.rotation ?? neverRotated);
-    const allKeys = Object.entries({ ...state.keys, ...before.keys }).filter(([name]) => trusted.includes(name));
-    const keys = Object.fromEntries(allKeys.filter(([name]) => !confirmations.valid.includes(name)));
+export async function approve(update: Update, cluster: ClusterLink): Promise<Approval> {
+    const { before, after, state } = update;
+    const keys = requiredKeys(update);
     const lost = Object.keys(keys).filter((name) => state.keys[name] !== keys[name]);
-    throwAll("this change", lost.length === 0 ? [] : [lostKeysProblem(lost)]);
-
-    // Each change raises `serial`, the state's revision number, so that `pulumi up` refuses older copies of the state.
-    // Turning `deletionProtection` on counts as a change, because an older copy would bypass the protection.
-    // Turning it off does not count, because that must be possible while the cluster is unreachable.
-    const isChanged =
-        configDigest(config, after, state.encryptionSeed, update.releases) !== state.digest ||
-        (config.deletionProtection && before.deletionProtection !== true);
-    const live = isChanged || changeEffects(before, after).length > 0 ? await inspect(update, opts) : undefined;
-    throwAll("this change", live === undefined ? [] : ownershipProblems({ ...state, keys }, live));
-    if (live?.api === "live" && before.kubernetesVersion !== after.kubernetesVersion && !isRestored(before, after)) {
-        await approveUpgrade(update, opts);
+    throwAll("this change", lost.length === 0 ? abandonedRestoreRules(update) : [lostKeysProblem(lost)]);
+    if (state.attempt !== undefined && !isChanged(update)) {
+        return { serial: state.serial, keys, history: historyAfter(update, []), attempt: state.attempt };
     }
 
-    const found = live === undefined ? [] : liveDeletions(update, live, pulumi.runtime.isDryRun());
-    const deletions = [...configuredDeletions(before, after), ...found];
-    // Check the previous value of `deletionProtection` too, so that one `pulumi up` cannot both turn the protection off
-    // and delete nodes.
-    const isProtected = config.deletionProtection || before.deletionProtection === true;
-    throwAll("this change", isProtected ? unconfirmed(deletions, confirmations) : []);
-    const hasLocalPath = [before, after].some(({ settings }) => settings.storage === "local-path");
-    if (hasLocalPath && live?.api === "live" && !isRestored(before, after)) {
-        throwAll("this change", unconfirmed(found, confirmations, "storage"));
+    const live = await cluster.read({ withVolumes: leavingNodes(update).length > 0 });
+    const attempt = nextAttempt(update);
+    requireOwnership(update, attempt.follows, live);
+    if (live.api === "live" && before.kubernetesVersion !== after.kubernetesVersion && !isRestored(before, after)) {
+        await approveUpgrade(update, cluster);
     }
-    for (const line of live === undefined ? [] : warnings(live, found)) {
-        await advise(line, opts.parent);
+    for (const line of [...approveDeletions(update, live, cluster.isPreview), ...repeatWarnings(update)]) {
+        await cluster.warn(line);
     }
-    const needed = new Set([...deletions.map(({ name }) => name), ...allKeys.map(([name]) => name)]);
-    return {
-        serial: state.serial + (isChanged ? 1 : 0),
-        keys,
-        confirmed: [...confirmations.used, ...new Set(confirmations.valid.filter((name) => needed.has(name)))].sort(),
-    };
+    return { serial: attempt.serial, keys, history: historyAfter(update, attempt.requests), attempt, live };
 }
 
-async function approveUpgrade(update: Update, opts: pulumi.InvokeOptions): Promise<void> {
-    const read: ReadApi = async (paths) => {
-        const { api, bodies = [] } = await inspect(update, opts, paths);
-        if (api !== "live") {
-            await advise(`the pre-upgrade checks could not read ${paths.join(", ")}`, opts.parent);
-        }
-        return bodies;
-    };
-    const result = await checkUpgrade(read, update.before.kubernetesVersion, update.after.kubernetesVersion);
-    throwAll("this change", result.refusals);
-    for (const line of result.warnings) {
-        await advise(line, opts.parent);
-    }
+/** Throws if the cluster follows another state. `claims` are those that it may hold. */
+export function requireOwnership(update: Update, claims: readonly string[], live: LiveCluster): void {
+    const { state, restored } = update;
+    // A restore that stopped during `kubeadm init` has left the record that came with the snapshot.
+    const isFromSnapshot = state.origin === undefined && isDeepStrictEqual(live.record, restored?.record);
+    const seen = isFromSnapshot ? { ...live, record: undefined } : live;
+    throwAll("this change", ownershipProblems({ ...state, claims, keys: requiredKeys(update) }, seen));
+}
+
+/** The keys that must not change. An interrupted update may already have deleted those that a rotation retires. */
+function requiredKeys({ config, before, after, state }: Update): Fingerprints {
+    const { valid, current } = splitConfirmations(config.confirmDeletion, before);
+    const names = trustedKeyNames(after.rotation ?? neverRotated).filter(
+        (key) => ![...valid, ...current].includes(key),
+    );
+    return Object.fromEntries(Object.entries({ ...state.keys, ...before.keys }).filter(([key]) => names.includes(key)));
 }
 
 /**
- * Reads what the safety checks need from the running cluster, by running kubectl over SSH.
- *
- * @param paths - additional Kubernetes API paths to GET
+ * Whether the update needs a new serial. Turning `deletionProtection` on does, because an older copy of the state would
+ * bypass the protection. Turning it off does not, because that must be possible while the cluster is unreachable.
  */
-function inspect(
-    { config, before, after, state }: Update,
-    opts: pulumi.InvokeOptions,
-    paths: readonly string[] = [],
-): Promise<LiveCluster> {
-    // Also try the SSH logins from the stack configuration, because those in the Pulumi state may be outdated.
-    const configured = [loadBalancer, admin, ...before.controlPlaneNodes]
-        .filter((name) => before.machines?.[name] !== undefined)
-        .flatMap((name): Connection | [] => configuredConnection(config, name) ?? []);
-    return readLiveCluster(
-        {
-            groups: [state.admin, [...state.controlPlanes, ...configured]],
-            kubeconfig: state.kubeconfig,
-            withVolumes: paths.length === 0 && leavingNodes(before, after).length > 0,
-            paths,
-        },
-        opts,
+function isChanged(update: Update): boolean {
+    const { config, before, after, state, releases } = update;
+    return (
+        unfinishedAttempt(update) !== undefined ||
+        pendingRemovals(update).length > 0 ||
+        configDigest(config, after, state.encryptionSeed, releases) !== state.digest ||
+        (config.deletionProtection && before.deletionProtection !== true) ||
+        changeEffects(before, after).length > 0
     );
 }
 
-/** Lists the data in the running cluster that the update would lose, such as local volumes on a removed node. */
-export function liveDeletions(
-    { before, after, state, last }: Omit<Update, "config" | "state"> & { state: Pick<SavedState, "isRestoring"> },
-    live: LiveCluster,
-    isPreview: boolean,
-): Deletion[] {
-    // Previews in CI often have no access to the cluster. Leave the data-loss check to `pulumi up` in that case.
-    if (live.api === "unreachable" && isPreview) {
-        return [];
-    }
-    if (isRestored(before, after)) {
-        const name = after.clusterName;
-        const runs = live.api === "live" ? "is running" : "cannot be reached but may be running";
-        const description = `the cluster ${name} ${runs}, and the restore discards its data; take a backup first`;
-        return live.api === "down" || state.isRestoring ? [] : [{ name, description }];
-    }
-    return leavingNodes(before, after).flatMap((name) => {
-        if (live.api !== "live") {
-            return [
-                {
-                    name,
-                    description: `${name} may hold local volumes, which cannot be checked because the API server is unreachable`,
-                },
-            ];
-        }
-        const claims = localClaims(live, last.nodes?.find((node) => node.name === name)?.nodeName ?? name);
-        const description =
-            `${name} holds the local volumes of ${claims.join(", ")}; ` +
-            "the data of these PersistentVolumeClaims will not be moved, and is lost if the machine is deleted";
-        return claims.length === 0 ? [] : [{ name, description }];
-    });
+function nextAttempt(update: Update): Attempt {
+    const { config, state } = update;
+    const unfinished = unfinishedAttempt(update);
+    // An unfinished attempt may have stopped before or after its claim reached the cluster.
+    const own = unfinished === undefined ? [state.attempt?.claim ?? noClaim] : ownClaims(unfinished);
+    return {
+        serial: state.serial + 1,
+        follows: [...new Set([...own, ...discardedClaims(config.confirmDeletion)])],
+        requests: attemptedRequests(update),
+    };
 }
 
-function warnings({ api }: LiveCluster, found: readonly Deletion[]): string[] {
-    const cause = api === "down" ? "the API server is unreachable" : "no machine is reachable over SSH";
-    return api === "live"
-        ? found.map(({ description }) => description)
-        : [`${cause}, so the checks for an outdated Pulumi state and for local volumes were skipped`];
+function historyAfter(update: Update, requests: readonly string[]): Approval["history"] {
+    const { config, before, after, state } = update;
+    const names = requests.flatMap((each) =>
+        each.startsWith("restore ") ? after.clusterName : (/^(?:replace|remove) (.*)/.exec(each)?.[1] ?? []),
+    );
+    const keyNames = Object.keys({ ...state.keys, ...before.keys });
+    const confirmed = usedAfter(splitConfirmations(config.confirmDeletion, before), [...names, ...keyNames]);
+    const done = carriedOut(before, requests);
+    return done.length === 0 ? { confirmed } : { confirmed, carriedOut: done };
+}
+
+/** Throws if a deletion lacks its confirmation. Returns warnings. */
+function approveDeletions(update: Update, live: LiveCluster, isPreview: boolean): string[] {
+    const { config, before, after } = update;
+    const confirmations = splitConfirmations(config.confirmDeletion, before);
+    const found = liveDeletions(update, live, isPreview);
+    // The previous value counts too, so that one `pulumi up` cannot both turn the protection off and delete nodes.
+    if (config.deletionProtection || before.deletionProtection === true) {
+        throwAll("this change", unconfirmed([...configuredDeletions(update), ...found], confirmations));
+    }
+    if (live.api !== "live") {
+        const cause = live.api === "down" ? "the API server is unreachable" : "no machine is reachable over SSH";
+        return [`${cause}, so the checks for an outdated Pulumi state and for local volumes were skipped`];
+    }
+    if ([before, after].some(({ settings }) => settings.storage === "local-path") && !isRestored(before, after)) {
+        const volumes = found.map((each) => ({ ...each, isRepeat: false }));
+        throwAll("this change", unconfirmed(volumes, confirmations, "storage"));
+    }
+    return found.map(({ description }) => description);
+}
+
+function repeatWarnings({ before, after }: Transition): string[] {
+    const done = carriedOut(before);
+    const repeats = requestsOf(before, after).filter((request) => done.includes(request));
+    const more = repeats.length > 3 ? ` and ${repeats.length - 3} more` : "";
+    return repeats.length === 0
+        ? []
+        : [
+              `this update repeats an earlier request (${repeats.slice(0, 3).join(", ")}${more}); check that the stack file is current`,
+          ];
+}
+
+async function approveUpgrade({ before, after }: Transition, cluster: ClusterLink): Promise<void> {
+    const read: ReadApi = async (paths) => {
+        const { api, bodies = [] } = await cluster.read({ paths });
+        if (api !== "live") {
+            await cluster.warn(`the pre-upgrade checks could not read ${paths.join(", ")}`);
+        }
+        return bodies;
+    };
+    const result = await checkUpgrade(read, before.kubernetesVersion, after.kubernetesVersion);
+    throwAll("this change", result.refusals);
+    for (const line of result.warnings) {
+        await cluster.warn(line);
+    }
 }

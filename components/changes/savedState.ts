@@ -12,6 +12,7 @@ import {
     signingVersion,
     versioned,
 } from "../pki/versions";
+import type { SavedAttempt } from "./claims";
 import type { ClusterFacts } from "./clusterFacts";
 import type { SavedKeys } from "./keyPlan";
 import { nameInUrn, type Resources } from "./lastOutputs";
@@ -30,15 +31,21 @@ export interface SavedState extends StateVersion {
     readonly kubeconfig: string;
     /** The SSH connection to the machine that runs kubectl, as a list of zero or one items. Do not log it. */
     readonly admin: readonly Connection[];
-    /** The SSH connections to the control planes. Do not log them. */
-    readonly controlPlanes: readonly Connection[];
-    /** Whether an unfinished restore of an etcd snapshot has already discarded the old cluster. */
-    readonly isRestoring: boolean;
+    /** The SSH connection to a control plane or etcd member, likewise. */
+    readonly loginOf: (name: string) => readonly Connection[];
+    /** The identity of the machine that was last admitted under a name. */
+    readonly machineOf: (name: string) => string | undefined;
+    /** Whether the platform still has a machine of this name. */
+    readonly hasMachine: (name: string) => boolean;
+    /** The `Restore.origin` with which the cluster was last initialized; undefined while a restore initializes it. */
+    readonly origin: string | undefined;
+    /** The last attempt to change the cluster; undefined in a state of 0.2.0 or older. */
+    readonly attempt: SavedAttempt | undefined;
 }
 
 /** Reads a cluster's `SavedState` from the Pulumi state. The names of its node resources start with `prefix`. */
 export function savedState(resources: Resources, facts: ClusterFacts, prefix: string): SavedState {
-    const { clusterName, controlPlaneEndpoint, controlPlaneNodes, restore } = facts;
+    const { clusterName, controlPlaneEndpoint } = facts;
     const { byName, output, text } = reader(resources, clusterName);
     const { sources, fingerprints, record } = savedKeys(resources, clusterName);
     // A key rotation renames the key and certificate resources. Try the name from the last completed update first,
@@ -54,6 +61,7 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
     // The casts below are safe: each output is a copy of a resource input that this program set.
     const connectionOf = (name: string): Connection[] =>
         [byName.get(name)?.["connection"] ?? []].flat() as Connection[];
+    const urns = Object.keys(resources).filter((urn) => urn.includes("kubeadm:platforms:"));
     const revision = output("state-revision", "input") as StateVersion | undefined;
     const [origin = ""] = (output("init", "triggers") ?? []) as readonly string[];
     return {
@@ -69,8 +77,11 @@ export function savedState(resources: Resources, facts: ClusterFacts, prefix: st
             clientKey: text(`${steps}-key`, "privateKeyPem"),
         }),
         admin: connectionOf(`${clusterName}-kubectl`),
-        controlPlanes: controlPlaneNodes.flatMap((name) => connectionOf(`${prefix}${name}-prepare`)),
-        isRestoring: !byName.has(`${clusterName}-init`) || origin !== restore.origin,
+        loginOf: (name) => connectionOf(`${prefix}${name}-prepare`),
+        machineOf: (name) => (byName.get(`${prefix}${name}-admit`)?.["triggers"] as string[] | undefined)?.[0],
+        hasMachine: (name) => urns.some((urn) => urn.endsWith(`::${prefix}machines-${name}`)),
+        origin: byName.has(`${clusterName}-init`) ? origin : undefined,
+        attempt: output("state-claim", "input") as SavedAttempt | undefined,
     };
 }
 

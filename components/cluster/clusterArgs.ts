@@ -15,6 +15,8 @@ export interface ClusterArgs extends RestoreSource {
     readonly platform: Platform;
     /** A marker resource that stands for the cluster's etcd data. Restoring a snapshot replaces the marker. */
     readonly data: random.RandomId;
+    /** The claim of this update, which a restore puts into the restored cluster. @default none */
+    readonly claim?: pulumi.Output<string>;
     /** Names of the nodes that existed after the last completed `pulumi up`. */
     readonly knownNodes: readonly string[];
     /** For each node name, the date on which a certificate renewal was last triggered. */

@@ -65,7 +65,7 @@ export function initialize(args: PhaseArgs, removalMarker: pulumi.Resource): Ini
             ? adoptionRecord(args)
             : first.initializeCluster(
                   `${name}-init`,
-                  { after: exists ? "exists" : ready, snapshotChecksum: snapshot.checksum },
+                  { after: exists ? "exists" : ready, snapshotChecksum: snapshot.checksum, claim: args.claim },
                   { parent },
               );
     const isUpToDate = exists || pulumi.runtime.isDryRun() ? Promise.resolve(false) : record.ranAsDescribed();

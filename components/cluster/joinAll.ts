@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { succeeds } from "../machine/remoteScript";
+import { hasRun } from "../machine/receipts";
 import type { JoinArgs } from "../node/node";
 import { storeAdmit } from "../workers/storedScripts";
 import type { PhaseArgs } from "./clusterArgs";
@@ -53,7 +53,7 @@ export function joinAll(
             ...controlPlanes.map(({ machine, member }) => [machine.name, member] as const),
             ...pools.flatMap((pool) => [...pool.joins]),
         ].filter(([node]) => !knownNodes.includes(node));
-        const results = new Map(joins.map(([node, step]) => [node, succeeds(step)]));
+        const results = new Map(joins.map(([node, step]) => [node, hasRun(step)]));
         void logJoinProgress(results, (line) => pulumi.log.info(line));
     }
     return { members: [...members, ...rollouts], changes: [...joined, ...rollouts] };

@@ -5,11 +5,8 @@
 : "${WITH_VOLUMES:?}" "${API_PATHS[@]-}"
 
 main() {
-  local answer server=()
-  # On a control plane, query the local API server, because the load balancer may be down.
-  if [[ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]]; then
-    server=(--server https://127.0.0.1:6443 --tls-server-name kubernetes)
-  fi
+  local answer
+  echo "lock $(held_lock)"
   if answer=$(read_objects 2>&1); then
     printf '%s\napi live\n' "$answer"
   elif [[ $answer == *"signed by unknown authority"* ]]; then
@@ -21,7 +18,7 @@ main() {
 
 read_objects() {
   get_objects --namespace kube-system configmap pulumi-kubeadm-state --ignore-not-found \
-    --output 'jsonpath=record {.data}{"\n"}' || return
+    --output 'jsonpath=record {.data}{"\n"}version {.metadata.resourceVersion}{"\n"}' || return
   read_paths || return
   [[ $WITH_VOLUMES == true ]] || return 0
   get_objects persistentvolumes --output 'jsonpath={range .items[?(@.status.phase=="Bound")]}volume {.spec}{"\n"}{end}' &&
@@ -40,7 +37,7 @@ read_paths() {
 }
 
 get_objects() {
-  kubectl_once "${server[@]}" get "$@"
+  nearest_kubectl get "$@"
 }
 
 main "$@" </dev/null

@@ -1,14 +1,14 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { resolveOutputs } from "../../base/resolveOutputs";
 import { LocalScript } from "../machine/localScript";
 import { loginValues } from "../machine/login";
 import type { Machine } from "../machine/machine";
 import { overSsh } from "../machine/overSsh";
+import { storedInput } from "../machine/receipts";
 import { Script } from "../machine/script";
 import type { Fingerprints } from "../pki/fingerprints";
 
-const recordState = new Script("components/cluster/record-state.sh", "kubectl.sh", "kubectl-once.sh");
+const recordState = new Script("components/cluster/record-state.sh", "kubectl.sh", "kubectl-once.sh", "state.sh");
 
 /** Identifies a version of the stack's configuration by a counter and a hash. */
 export interface StateVersion {
@@ -20,6 +20,9 @@ export interface StateVersion {
 export interface StateRecordArgs {
     readonly serial: number;
     readonly digest: pulumi.Output<string>;
+    /** The claim of this update, and those that it follows; see changes/claims.ts. */
+    readonly claim: pulumi.Output<string>;
+    readonly follows: readonly string[];
     readonly format: number;
     readonly keys: pulumi.Output<Fingerprints>;
     readonly deletionProtection: boolean;
@@ -35,7 +38,7 @@ export interface StateRecordArgs {
  * deleted.
  */
 export class StateRecord extends pulumi.ComponentResource {
-    /** Whether this record is up to date. False if Pulumi skipped it, for example because of `--target`. */
+    /** Whether the Pulumi state has the serial. False if Pulumi skipped that, for example because of `--target`. */
     readonly isCurrent: Promise<boolean>;
     /**
      * A resource that is created after the rest of the cluster and is never replaced.
@@ -56,42 +59,52 @@ export class StateRecord extends pulumi.ComponentResource {
             { input: { serial, digest } },
             { parent: this, dependsOn: [...args.after], hideDiffs: ["input"] },
         );
-        const record = new LocalScript(
+        const stored = storedInput<StateVersion>(revision);
+        const version = pulumi.output(stored).apply((known) => pulumi.output(known ?? { serial, digest }));
+        new LocalScript(
             `${name}-record`,
             {
                 script: overSsh,
                 values: {
                     NODE: args.admin.name,
-                    REMOTE_SCRIPT: packRecordScript(args, id.hex, pulumi.output<StateVersion>(revision.input)),
+                    REMOTE_SCRIPT: packRecordScript(args, id.hex, version),
                     ...loginValues(args.admin.connection),
                 },
                 triggers: [],
                 onUpdate: "run",
             },
-            { parent: this, ...(deletionProtection ? { protect: true } : {}) },
+            { parent: this, dependsOn: [revision], ...(deletionProtection ? { protect: true } : {}) },
         );
         this.anchor = revision;
-        this.isCurrent = Promise.all([resolveOutputs(revision.input), resolveOutputs(record.urn)]).then(
-            ([stored]) => (stored as Partial<StateVersion> | undefined)?.serial === serial,
-        );
+        this.isCurrent = stored.then((known) => known?.serial === serial);
         this.registerOutputs();
     }
 }
 
 function packRecordScript(
-    { admin, format, keys, kubeconfig }: StateRecordArgs,
+    { admin, format, keys, kubeconfig, claim, follows }: StateRecordArgs,
     stackId: pulumi.Output<string>,
     revision: pulumi.Output<StateVersion>,
 ): pulumi.Output<string> {
-    return pulumi.all([stackId, revision, keys, kubeconfig]).apply(([id, { serial, digest }, fingerprints, text]) =>
+    const known = pulumi.all([stackId, revision, keys, kubeconfig, claim]);
+    return known.apply(([id, { serial, digest }, fingerprints, text, own]) =>
         recordState.pack({
             NODE: admin.name,
             SERIAL: serial,
+            DIGEST: digest,
+            CLAIMS: follows.length === 0 ? [] : [...follows, own],
             MANIFEST: JSON.stringify({
                 apiVersion: "v1",
                 kind: "ConfigMap",
                 metadata: { name: "pulumi-kubeadm-state", namespace: "kube-system" },
-                data: { "stack-id": id, serial: String(serial), digest, format: String(format), ...fingerprints },
+                data: {
+                    "stack-id": id,
+                    serial: String(serial),
+                    digest,
+                    claim: own,
+                    format: String(format),
+                    ...fingerprints,
+                },
             }),
             KUBECONFIG_TEXT: text,
         }),

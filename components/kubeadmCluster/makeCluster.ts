@@ -8,14 +8,18 @@ import { configDigest } from "../changes/configDigest";
 import { keyVersionOf } from "../changes/encryption";
 import { nameInUrn, type Resources } from "../changes/lastOutputs";
 import { planUpdate } from "../changes/planUpdate";
+import { protectionEffects } from "../changes/removalEffects";
 import type { LastOutputs } from "../changes/remembered";
 import { neverRestored } from "../changes/restores";
+import { UpdateClaim } from "../changes/updateClaim";
 import { type ClusterAccess, clusterAccess } from "../cluster/access";
 import { Cluster } from "../cluster/cluster";
 import { clusterDataMarker } from "../cluster/restore";
 import { StateRecord } from "../cluster/stateRecord";
-import { keepUnchangedSteps, trackSteps } from "../machine/remoteScript";
+import { trackSteps } from "../machine/receipts";
+import { keepUnchangedSteps } from "../machine/remoteScript";
 import { logStepWarnings } from "../machine/stepWarnings";
+import { unmarkUnknownSecrets } from "../machine/unknownSecrets";
 import { checkUserDataSize } from "../node/userDataSize";
 import type { MachineRecords, Platform } from "../platforms/platform";
 import type { ClusterConfig } from "../../config/clusterConfig";
@@ -83,19 +87,24 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
         isRestored: asked,
         keyPlan,
         approval,
+        begin,
     } = await planUpdate({ config, last, resources, releases, prefix }, opts);
-    const { serial, keys, confirmed } = approval;
-    await announceEffects(before === undefined ? [] : changeEffects(before, after), within?.parent);
+    const { serial, keys, history, attempt } = approval;
+    const effects = before === undefined ? [] : [...changeEffects(before, after), ...protectionEffects(before, after)];
+    await announceEffects(effects, within?.parent);
     await Promise.all(configWarnings(config).map((warning) => advise(warning, within?.parent)));
     await adviseOfMirrors(await checkMirrors(config), within?.parent);
+
+    const claimed = new UpdateClaim(`${config.clusterName}-state`, attempt, opts);
+    await begin?.(await claimed.stored);
 
     const { origin } = after.restore;
     const data = clusterDataMarker(`${config.clusterName}-data`, asked, opts);
     const existingResources = new Set(Object.keys(resources).map(nameInUrn));
-    const keepSteps = keepUnchangedSteps(resources);
-    const records = { ...after, exists: before !== undefined, isRestored: asked, existingResources, keepSteps };
-    const platform = await createPlatform(config, records, data);
     const steps = trackSteps();
+    const transformations = [keepUnchangedSteps(resources), steps.transformation, unmarkUnknownSecrets];
+    const records = { ...after, exists: before !== undefined, isRestored: asked, existingResources, transformations };
+    const platform = await createPlatform(config, records, data);
     const warnings = logStepWarnings(Object.values(resources).map(({ outputs }) => outputs?.["stdout"]));
     const migrations = within !== undefined && before?.schema === 1 ? [rerunWithoutDeleting] : [];
     const cluster = new Cluster(
@@ -117,11 +126,12 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
             now: new Date().toISOString(),
             origin,
             snapshot,
+            claim: claimed.claim,
             userReleases: releases,
             existingResources,
             prefix,
         },
-        { ...opts, transformations: [keepSteps, steps.transformation, warnings, ...migrations] },
+        { ...opts, transformations: [...transformations, warnings, ...migrations] },
     );
     const { fingerprints, encryptionSeed } = cluster.pki;
     const record = new StateRecord(
@@ -129,21 +139,23 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
         {
             serial,
             digest: pulumi.unsecret(encryptionSeed.apply((seed) => configDigest(config, after, seed, releases))),
+            claim: claimed.claim,
+            follows: attempt.follows,
             format: after.schema,
             keys: fingerprints,
             deletionProtection: config.deletionProtection,
             admin: platform.admin,
             kubeconfig: cluster.stepsKubeconfig,
-            after: [data, cluster, platform].filter((part) => part instanceof pulumi.Resource),
+            after: [claimed, data, cluster, platform].filter((part) => part instanceof pulumi.Resource),
         },
-        opts,
+        { ...opts, transformations },
     );
     const isWhole = pulumi.output(isWholeUpdate(record, steps.allRan, within?.parent));
     // If etcd was never restored, omit `restore` from the `facts` output to keep the preview short. `parseFacts` fills
     // in the default when it reads the output.
     const { restore, ...rest } = after;
     const saved = isDeepStrictEqual(restore, neverRestored) ? rest : after;
-    const completed = { ...saved, admissions: cluster.admissions, serial, keys: fingerprints, confirmed };
+    const completed = { ...saved, admissions: cluster.admissions, serial, keys: fingerprints, ...history };
     const key = cluster.etcdSnapshotsKey ?? last.etcdSnapshotsKey;
     return {
         cluster,
@@ -168,7 +180,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
     };
 }
 
-/** Waits until the cluster is deployed. Returns false if `--target` or `--exclude` silently skipped resources. */
+/** Waits until the cluster is deployed. Returns false if a step failed, or `--target` or `--exclude` skipped it. */
 async function isWholeUpdate(
     record: StateRecord,
     allRan: () => Promise<boolean>,
@@ -177,7 +189,7 @@ async function isWholeUpdate(
     const isWhole = pulumi.runtime.isDryRun() || ((await record.isCurrent) && (await allRan()));
     if (!isWhole) {
         await advise(
-            "some of the cluster's resources were skipped, so the change is not recorded as deployed and stays pending; run pulumi up without --target or --exclude to finish it",
+            "some of the cluster's resources failed or were skipped, so the change is not recorded as deployed and stays pending; run pulumi up without --target or --exclude to finish it",
             component,
         );
     }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a read-only script on a machine over SSH, and prints its output or the SSH error.
+# Runs a short script on a machine over SSH, and prints its output or the SSH error.
 # REMOTE_SCRIPT holds that script, gzipped and in base64. There are no retries, and the exit code is 0 even if SSH fails.
 : "${REMOTE_SCRIPT:?}"
 

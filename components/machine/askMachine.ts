@@ -8,7 +8,7 @@ import { Script, unpack, type Value } from "./script";
 const ask = new Script("components/machine/ask-machine.sh", "ssh.sh");
 
 /**
- * Runs a read-only script on a machine immediately, even during a preview. Returns its output or ssh's error message.
+ * Runs a short script on a machine immediately, even during a preview. Returns its output or ssh's error message.
  */
 export async function askMachine(
     connection: Connection,

@@ -1,5 +1,4 @@
 import { AsyncResource } from "node:async_hooks";
-import { isDeepStrictEqual } from "node:util";
 import { local } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
@@ -27,8 +26,6 @@ export interface ProgramStepArgs extends Pick<local.CommandArgs, "stdin" | "dele
  * must be self-contained, because `pulumi destroy` does not run the program.
  */
 export class ProgramStep extends local.Command {
-    private readonly desired: unknown;
-
     constructor(name: string, args: ProgramStepArgs, opts: pulumi.CustomResourceOptions) {
         const { server, run, triggers, reads, ...inputs } = args;
         const none = (): pulumi.Resource[] => [];
@@ -43,16 +40,9 @@ export class ProgramStep extends local.Command {
             { ...inputs, create: server.add(name, handler), triggers: [...triggers], addPreviousOutputInEnv: false },
             pulumi.mergeOptions(opts, { dependsOn }),
         );
-        this.desired = [triggers, inputs.stdin];
         const finish = (): void => {
             server.remove(name);
         };
         resolveOutputs(this.urn).then(finish, finish);
-    }
-
-    /** Whether this resource is up to date. False if Pulumi skipped a change to it, for example due to `--target`. */
-    async ranAsDescribed(): Promise<boolean> {
-        const ran = await resolveOutputs([this.triggers, this.stdin]).catch(() => undefined);
-        return !pulumi.containsUnknowns(ran) && isDeepStrictEqual(ran, await resolveOutputs(this.desired));
     }
 }

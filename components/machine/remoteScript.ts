@@ -3,9 +3,9 @@ import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
 import { withoutDependencies } from "../../base/withoutDependencies";
 import { type HttpProxy, throughProxy } from "./httpProxy";
-import { haveSameIntent, packWithIntent, type RunInputs, stdinToSend } from "./intent";
+import { packWithIntent, type RunInputs, stdinToSend } from "./intent";
 import type { Connection } from "./machine";
-import { ProgramStep } from "./programStep";
+import { hasRun } from "./receipts";
 import { type Script, unpack, type Value } from "./script";
 
 /** The values of a script's input variables, by variable name. */
@@ -85,12 +85,8 @@ export class RemoteScript extends remote.Command {
      * Whether the last run had the current intent. False if Pulumi skipped a change, for example because
      * of `--target` or `ignoreChanges`.
      */
-    async ranAsDescribed(): Promise<boolean> {
-        const [ran, desired] = await Promise.all([
-            resolveOutputs(this.stdin).catch(() => undefined),
-            resolveOutputs(this.desiredStdin),
-        ]);
-        return haveSameIntent(ran, desired);
+    ranAsDescribed(): Promise<boolean> {
+        return hasRun(this, { stdin: this.desiredStdin });
     }
 }
 
@@ -137,32 +133,6 @@ export function keepUnchangedSteps(
             stdinToSend(name, { stdin: text, triggers: await resolveOutputs(desired.triggers) }, last, process.env),
         );
         return { props: { ...props, stdin }, opts };
-    };
-}
-
-/** Waits for a RemoteScript to finish, and returns false if it failed or was skipped. */
-export async function succeeds(step: RemoteScript | undefined): Promise<boolean> {
-    return typeof (await resolveOutputs(step?.stdout).catch(() => undefined)) === "string";
-}
-
-/**
- * Detects whether Pulumi skipped any of a component's RemoteScript or ProgramStep resources, as it does with
- * `--target`. Add the returned `transformation` to the component's options, then call `allRan` for the result.
- */
-export function trackSteps(): {
-    readonly transformation: pulumi.ResourceTransformation;
-    readonly allRan: () => Promise<boolean>;
-} {
-    const steps: (RemoteScript | ProgramStep)[] = [];
-    return {
-        transformation: ({ resource, opts }) => {
-            const isStep = resource instanceof RemoteScript || resource instanceof ProgramStep;
-            if (isStep && opts.ignoreChanges?.includes("stdin") !== true) {
-                steps.push(resource);
-            }
-            return undefined;
-        },
-        allRan: async () => (await Promise.all(steps.map((step) => step.ranAsDescribed()))).every(Boolean),
     };
 }
 

@@ -9,7 +9,7 @@ import { loginValues } from "./login";
 import { commandLine, type RemoteScriptArgs } from "./remoteScript";
 import { Script } from "./script";
 
-const runOnMachine = new Script("components/machine/run-on-machine.sh", "ssh.sh");
+export const runOnMachine = new Script("components/machine/run-on-machine.sh", "ssh.sh");
 
 /** The exit code of ssh for connection and authentication errors. */
 const sshError = 255;

@@ -2,7 +2,7 @@
 # Runs `kubeadm init` on the first control plane of a new cluster.
 # If a snapshot is given and etcd is stacked, restores the snapshot first. With external etcd, etcd-init.sh has already
 # restored the snapshot.
-: "${HAS_ETCD:?}" "${ENDPOINT:?}" "${CA_CERTIFICATE:?}" "${IDENTITY:?}" "${snapshot_file:?}" "${kubectl_options[@]:?}"
+: "${HAS_ETCD:?}" "${ENDPOINT:?}" "${CA_CERTIFICATE:?}" "${IDENTITY:?}" "${CLAIM?}" "${snapshot_file:?}" "${kubectl_options[@]:?}"
 
 # Use the local API server, because the load balancer may still route to control planes whose API server is not running.
 kubectl_options+=(--server "https://$ADDRESS:6443")
@@ -67,6 +67,7 @@ annotate_node() {
 # - the control plane pods of the deleted Nodes, which would appear to be running;
 # - the leader election leases;
 # - the ConfigMap pulumi-kubeadm-state, which identifies the Pulumi state that managed the cluster before the restore.
+#   A new one holds the claim of this update.
 delete_stale_nodes() {
   phase "deleting the stale Nodes of the restored snapshot"
   wait_for 60 "the API server to delete the stale Nodes" delete_stale_objects ||
@@ -78,7 +79,8 @@ delete_stale_objects() {
     kubectl --namespace kube-system delete pods --selector tier=control-plane --field-selector "spec.nodeName!=$NODE" \
       --force --grace-period 0 &&
     kubectl --namespace kube-system delete lease kube-controller-manager kube-scheduler --ignore-not-found &&
-    kubectl --namespace kube-system delete configmap pulumi-kubeadm-state --ignore-not-found
+    kubectl --namespace kube-system delete configmap pulumi-kubeadm-state --ignore-not-found &&
+    kubectl --namespace kube-system create configmap pulumi-kubeadm-state --from-literal "claim=$CLAIM"
 }
 
 main "$@" </dev/null

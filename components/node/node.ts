@@ -20,6 +20,8 @@ export interface InitArgs {
     readonly after: readonly pulumi.Resource[] | "exists";
     /** SHA-256 of the snapshot to restore; empty if there is none. */
     readonly snapshotChecksum: string;
+    /** The claim of the update that restores the snapshot. */
+    readonly claim?: pulumi.Input<string> | undefined;
 }
 
 /** The Pulumi dependencies of the resources that join a machine to the cluster. */
@@ -72,12 +74,12 @@ export class Node extends pulumi.ComponentResource {
      */
     initializeCluster(
         name: string,
-        { after, snapshotChecksum }: InitArgs,
+        { after, snapshotChecksum, claim = "" }: InitArgs,
         opts: pulumi.CustomResourceOptions,
     ): RemoteScript {
         const { context, machine } = this.args;
         const { admin, origin } = context;
-        const values = initValues(this.args, snapshotChecksum);
+        const values = { ...initValues(this.args, snapshotChecksum), CLAIM: snapshotChecksum === "" ? "" : claim };
         return initRecord(
             name,
             { what: "the cluster", machine, admin, after, origin, script: init, values, limitSeconds: 1500 },

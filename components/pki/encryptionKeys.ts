@@ -1,4 +1,5 @@
 import { hkdfSync } from "node:crypto";
+import type { GenerationSource, RotationRecord } from "./versions";
 
 /** The key size of the secretbox encryption provider. */
 const keyBytes = 32;
@@ -11,6 +12,19 @@ export function encryptionKeys(seed: string, version: number): string[] {
     return Array.from({ length: version }, (_, index) =>
         Buffer.from(hkdfSync("sha256", seed, "", `secrets ${index + 1}`, keyBytes)).toString("base64"),
     );
+}
+
+/**
+ * The keys for at least versions 1 to `version`. Those that the user gave come first, then those that were derived from
+ * a seed that a rotation has replaced.
+ */
+export function allEncryptionKeys(
+    { source, record }: { readonly source: GenerationSource; readonly record: RotationRecord | undefined },
+    seed: string,
+    version: number,
+): string[] {
+    const kept = [...new Set([...(source.given.encryptionKeys ?? []), ...(record?.encryptionKeys ?? [])])];
+    return [...kept, ...encryptionKeys(seed, version).slice(kept.length)];
 }
 
 /**

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import type { AuthorityName, Leaf } from "./certificates";
 import { adminCertificate, caCertHash, etcdCertificates, keyTypeOf, stepsCertificate } from "./certificates";
-import { encryptionKeys, snapshotKey } from "./encryptionKeys";
+import { allEncryptionKeys, snapshotKey } from "./encryptionKeys";
 import type { Fingerprints } from "./fingerprints";
 import { type CertificateAndKey, Generation, type KeyPair } from "./generation";
 import { controlPlaneFiles, type PkiFile } from "./pkiFiles";
@@ -166,12 +166,7 @@ function declareHistory(
     parent: Pki,
 ): { keys: pulumi.Output<string[]>; recorded: <T>(value: pulumi.Output<T>) => pulumi.Output<T> } {
     const record = plan?.record;
-    // Keep the existing encryption keys for Secrets, because a rotation replaces the seed they were derived from.
-    const kept = [...new Set([...(source.given.encryptionKeys ?? []), ...(record?.encryptionKeys ?? [])])];
-    const allKeys = (text: string): string[] => [
-        ...kept,
-        ...encryptionKeys(text, encryptionKeyVersion).slice(kept.length),
-    ];
+    const allKeys = (text: string): string[] => allEncryptionKeys({ source, record }, text, encryptionKeyVersion);
     const keys = seed.apply((text) => allKeys(text).slice(0, encryptionKeyVersion));
     if (record === undefined) {
         return { keys, recorded: (value) => value };

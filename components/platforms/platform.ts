@@ -80,8 +80,8 @@ export interface MachineRecords {
     readonly isRestored?: boolean;
     /** The names of the resources in the Pulumi state. @default none */
     readonly existingResources?: ReadonlySet<string>;
-    /** A platform that has RemoteScripts must give them this transformation; see `keepUnchangedSteps`. */
-    readonly keepSteps?: pulumi.ResourceTransformation;
+    /** For the platform's component. They keep unchanged steps from rerunning, and track which steps ran. */
+    readonly transformations?: pulumi.ResourceTransformation[];
 }
 
 /** The machines, endpoint and settings that a platform provides to the cluster. */

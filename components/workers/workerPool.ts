@@ -5,7 +5,8 @@ import { withoutDependencies } from "../../base/withoutDependencies";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import type { Pool } from "../../config/pools";
 import { ProgramStep } from "../machine/programStep";
-import { type RemoteScript, succeeds } from "../machine/remoteScript";
+import { hasRun } from "../machine/receipts";
+import type { RemoteScript } from "../machine/remoteScript";
 import type { NodeArgs, NodeContext } from "../node/context";
 import { describePool } from "../node/description";
 import type { JoinArgs } from "../node/node";
@@ -114,7 +115,7 @@ export class WorkerPool extends pulumi.ComponentResource {
  */
 async function idsAfterJoin(worker: Worker, join: RemoteScript): Promise<CommandIds | undefined> {
     if (!pulumi.runtime.isDryRun()) {
-        if (!(await succeeds(join))) {
+        if (!(await hasRun(join))) {
             return undefined;
         }
         await worker.labelIfNew();

@@ -38,7 +38,11 @@ describe("a cluster on platform aws under the real engine, with a stand-in for A
 
         assert.deepEqual(
             steps.filter((step) => !isAbout(step, "control-plane-1")),
-            ["update Stash surge-state-revision", "update Command surge-state-record"],
+            [
+                "update Stash surge-state-claim",
+                "update Stash surge-state-revision",
+                "update Command surge-state-record",
+            ],
         );
         assert.deepEqual(
             steps.filter((step) => step.endsWith(" Instance machines-control-plane-1")),

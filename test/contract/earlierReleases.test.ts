@@ -21,8 +21,8 @@ const releases = [
     { commit: previousRelease, gains: "dev-state-record" },
     { commit: secondFormatRelease, gains: "worker-rollout" },
     { commit: thirdFormatRelease, updates: "dev-state-record" },
-    { commit: fourthFormatRelease, updates: "dev-state-record", hasCurrentFormat: true },
-    { commit: lastRelease, updates: "dev-state-record", hasCurrentFormat: true },
+    { commit: fourthFormatRelease, gains: "dev-state-claim", updates: "dev-state-record" },
+    { commit: lastRelease, gains: "dev-state-claim", updates: "dev-state-record" },
 ];
 
 /** Resources of a worker that the pool's rollout has superseded. Deleting them runs nothing. */
@@ -30,9 +30,9 @@ const superseded = /^worker-\d-(prepare|drain|settle|membership|token|kubelet(-k
 /** Steps that are replaced in order to run again. */
 const rerun = ["dev-dns", "worker-rollout", ...[1, 2, 3].map((number) => `control-plane-${number}-membership`)];
 
-for (const { commit, gains, hasCurrentFormat, updates = "worker-1-admit" } of releases) {
+for (const { commit, gains, updates = "worker-1-admit" } of releases) {
     describe(`a stack of commit ${commit}${commit === lastRelease ? " @ci" : ""}`, () => {
-        it("keeps its machines, keys and nodes in one update, after which a release with an older format refuses it", function () {
+        it("keeps its machines, keys and nodes in one update, after which its release refuses it", function () {
             requireEngine(this);
             withStackOf(commit, this, (stack, earlier) => {
                 const { program } = stack;
@@ -51,15 +51,13 @@ for (const { commit, gains, hasCurrentFormat, updates = "worker-1-admit" } of re
                     [],
                 );
                 assert.ok(steps.some(({ op, name }) => op === "update" && name === updates));
-                if (!hasCurrentFormat) {
-                    stack.program = earlier;
-                    assert.match(
-                        stack.withConfig({}, ...up).stdout,
-                        /is not readable by this version|this version of the program cannot read/,
-                    );
-                    assert.deepEqual(stack.log(), []);
-                    stack.program = program;
-                }
+                stack.program = earlier;
+                assert.match(
+                    stack.withConfig({}, ...up).stdout,
+                    /is not readable by this version|this version of (the program|pulumi-kubeadm) cannot read/,
+                );
+                assert.deepEqual(stack.log(), []);
+                stack.program = program;
                 assert.deepEqual(new EventLog(stack.up({})).work(), []);
             });
         });

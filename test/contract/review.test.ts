@@ -127,6 +127,8 @@ haproxy.cfg of load-balancer
         edit: { controlPlaneNodes: 1 },
         expected: `dev: changes 3 machines, and part of the update cannot be undone
 
+advice: the update first saves a snapshot of etcd in .state/dev/backups
+
 1. load-balancer: HAProxy reloads, connections stay open
 2. control-plane-2, control-plane-3: the node is drained and leaves the cluster CANNOT BE UNDONE
    the Kubernetes API may stop responding for a few seconds at a time; its pods move to other nodes
@@ -270,7 +272,9 @@ patches of control-plane-1 to control-plane-3
         edit: { restoreFrom },
         expected: `dev: changes all machines, and part of the update cannot be undone
 
-advice: the cluster dev is running, and the restore discards its data; take a backup first
+advice: the snapshot's ConfigMaps are not readable, so it may be of another cluster
+advice: the cluster dev is running, and the restore discards its data
+advice: the update first saves a snapshot of etcd in .state/dev/backups
 
 1. all machines: they are replaced, including the load balancer and the etcd machines; the cluster's data is restored from the snapshot (restoreFrom) CANNOT BE UNDONE
    the cluster is down until the restore completes, and all of its pods restart
@@ -304,6 +308,8 @@ ClusterConfiguration of control-plane-1 to control-plane-3
         title: "fewer members of external etcd",
         edit: { etcdNodes: 1 },
         expected: `dev: changes 6 machines, and part of the update cannot be undone
+
+advice: the update first saves a snapshot of etcd in .state/dev/backups
 
 1. etcd-1: its configuration is reconciled, and services restart if needed
 2. control-plane-1 to control-plane-3: kube-apiserver restarts, one node at a time (etcdNodes 3 to 1)

@@ -40,10 +40,8 @@ export const anyVpc = {
 
 /** The computed outputs of AWS resources, for `mockPulumi`. */
 export function awsOutputs(resource: runtime.MockResourceArgs): Record<string, unknown> {
-    const { type, name, inputs } = resource as { type: string; name: string; inputs: Record<string, unknown> };
+    const { type, name } = resource;
     switch (type) {
-        case "pulumi:index:Stash":
-            return { output: inputs["input"] };
         case "aws:ec2/instance:Instance":
             return { privateIp: `10.0.0.1 of ${name}` };
         case "aws:ec2/networkInterface:NetworkInterface":

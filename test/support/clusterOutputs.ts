@@ -12,6 +12,8 @@ export function clusterOutputs(resource: runtime.MockResourceArgs): Record<strin
             return { stdout: `stdout of ${resource.name}` };
         case "random:index/randomPassword:RandomPassword":
             return { result: tokenText };
+        case "pulumi:index:Stash":
+            return { output: (resource.inputs as Record<string, unknown>)["input"] };
         default:
             return tlsOutputs(resource);
     }

@@ -8,7 +8,18 @@ import type { Inventory } from "../../cli/stack/inventory";
 import { describedCluster, healthyNodes, seenCluster, type Differences } from "./seenCluster";
 
 export function inventoryWith(fields: Partial<Inventory>): Pick<Described, "inventory"> {
-    return { inventory: { objects: [], nodes: new Map(), sysctls: {}, serial: 1, urnOf: () => undefined, ...fields } };
+    return {
+        inventory: {
+            objects: [],
+            nodes: new Map(),
+            sysctls: {},
+            serial: 1,
+            digest: "d",
+            claims: ["none"],
+            urnOf: () => undefined,
+            ...fields,
+        },
+    };
 }
 
 /** The findings for a cluster with these differences, as lines of `SEVERITY SUBJECT: WHAT [FIXES]`. */

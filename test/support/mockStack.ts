@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
@@ -7,7 +7,7 @@ import { nameInUrn, type Resources } from "../../components/changes/lastOutputs"
 import { componentType } from "../../components/kubeadmCluster/findInState";
 import { awsOutputs } from "./awsOutputs";
 import { type MockPulumi, mockPulumi, type RegisteredResource, valueOf } from "./mockPulumi";
-import { createSimulatedCluster, runOnSimulatedCluster } from "./simulatedCluster";
+import { answerLocalRun, createSimulatedCluster, runOnSimulatedCluster } from "./simulatedCluster";
 
 type Values = Readonly<Record<string, unknown>>;
 
@@ -39,8 +39,13 @@ export class MockStack {
     copy(): MockStack {
         const copy = new MockStack(this.program, this.settings);
         copy.state = this.state;
-        copy.simulate("record", readFileSync(join(this.cluster, "record"), "utf8"));
+        copy.simulate("record", this.read("record"));
         return copy;
+    }
+
+    /** A file of the simulated cluster, whose folder is also the project's. Undefined if it does not exist. */
+    read(file: string): string | undefined {
+        return existsSync(join(this.cluster, file)) ? readFileSync(join(this.cluster, file), "utf8") : undefined;
     }
 
     /** Writes or removes a file of the simulated cluster; see simulatedCluster.ts. */
@@ -53,11 +58,11 @@ export class MockStack {
 
     /**
      * Edits the settings and runs an update, which must succeed. Undefined removes a key. The resource named `skipped`
-     * keeps its outputs, as with `--exclude`.
+     * keeps its outputs, as with `--exclude`. With `fails`, it only echoes its inputs, as with `--continue-on-error`.
      */
-    async up(edit: Values = {}, skipped?: string): Promise<readonly RegisteredResource[]> {
+    async up(edit: Values = {}, skipped?: string, fails = false): Promise<readonly RegisteredResource[]> {
         const saved = new Map<string, Values>();
-        const engine = await this.engine(saved, skipped);
+        const engine = await this.engine(saved, skipped, fails);
         const outputs = await valueOf(pulumi.output(await this.run(edit)));
         const registered = await engine.resources();
         const resources = registered.map((resource) => {
@@ -71,16 +76,25 @@ export class MockStack {
     }
 
     /** Asserts that the program refuses an edit before it registers any part of the cluster. */
-    async refuses(edit: Values, refusal: RegExp): Promise<void> {
-        const engine = await this.engine(new Map());
+    async refuses(edit: Values, refusal: RegExp, { afterClaim = false } = {}): Promise<void> {
+        const saved = new Map<string, Values>();
+        const engine = await this.engine(saved);
 
         await assert.rejects(this.run(edit), refusal);
 
-        const registered = (await engine.resources()).filter(({ type }) => type !== componentType);
+        const registered = (await engine.resources()).filter(
+            ({ type, urn }) => type !== componentType && !(afterClaim && urn.includes(":UpdateClaim")),
+        );
         assert.deepEqual(
             registered.map(({ name }) => name),
             [],
         );
+        // A claim stays in the state.
+        const resources = Object.entries(this.state.resources).map(([urn, last]) => {
+            const outputs = saved.get(`pulumi:index:Stash ${nameInUrn(urn)}`);
+            return [urn, outputs === undefined ? last : { outputs }] as const;
+        });
+        this.state = { ...this.state, resources: Object.fromEntries(resources) };
     }
 
     remove(): void {
@@ -90,17 +104,31 @@ export class MockStack {
     private run(edit: Values): Promise<Values> {
         const entries = Object.entries({ ...this.settings, ...edit });
         this.settings = Object.fromEntries(entries.filter(([, value]) => value !== undefined));
-        return this.program(this.settings);
+        // The program saves snapshots below its working directory.
+        const project = process.cwd();
+        process.chdir(this.cluster);
+        return this.program(this.settings).finally(() => {
+            process.chdir(project);
+        });
     }
 
     /** Mocks the engine. It puts the outputs of each resource into `saved`, by type and name. */
-    private engine(saved: Map<string, Values>, skipped?: string): Promise<MockPulumi> {
-        const [, kept] = Object.entries(this.state.resources).find(([urn]) => nameInUrn(urn) === skipped) ?? [];
+    private engine(saved: Map<string, Values>, skipped?: string, fails = false): Promise<MockPulumi> {
+        const last = new Map(
+            Object.entries(this.state.resources).map(([urn, { outputs }]) => [nameInUrn(urn), outputs]),
+        );
         return mockPulumi({
             outputs: (resource) => {
                 const { type, name, inputs } = resource as { type: string; name: string; inputs: Values };
-                const id = type === "random:index/randomId:RandomId" ? { hex: "0123456789abcdef" } : {};
-                const outputs = { ...awsOutputs(resource), ...id, ...(name === skipped ? kept?.outputs : {}) };
+                const kept = last.get(name);
+                if (name === skipped) {
+                    saved.set(`${type} ${name}`, kept ?? {});
+                    return fails ? {} : { ...kept };
+                }
+                const outputs = {
+                    ...awsOutputs(resource),
+                    ...(type.endsWith(":RandomId") ? { hex: "0123456789abcdef" } : {}),
+                };
                 saved.set(`${type} ${name}`, { ...inputs, ...outputs });
                 if (name.endsWith("-state-record")) {
                     // By its last step, an update has brought the API back. The script would wait for that.
@@ -117,7 +145,7 @@ export class MockStack {
                         return { outputs: this.state.resources };
                     default:
                         assert.equal(token, "command:local:run");
-                        return { stdout: runOnSimulatedCluster(this.cluster, (inputs as Values)["stdin"]) };
+                        return answerLocalRun(this.cluster, inputs);
                 }
             },
         });

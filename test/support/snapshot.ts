@@ -2,17 +2,16 @@ import { createHash } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { configMap, etcdDatabase } from "./etcdDatabase";
 
 /** The content of an etcd snapshot, valid by default. */
 export function snapshot({ database = emptyDatabase(), hash = sha256(database) } = {}): Buffer {
     return Buffer.concat([database, hash]);
 }
 
-/** An empty bbolt database of two pages. */
+/** The database of a cluster that cannot be identified. */
 export function emptyDatabase(): Buffer {
-    const database = Buffer.alloc(2 * 4096);
-    database.writeUInt32LE(0xed0cdaed, 16);
-    return database;
+    return etcdDatabase([configMap("coredns", {})]);
 }
 
 /** Writes a snapshot, and its .sha256 file unless `checksum` is empty. Both are deleted when the process exits. */

@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { unprotects } from "../../../components/changes/removalEffects";
 import { readReview } from "../../review/against";
 import type { Review } from "../../review/review";
 import { comparableReview, matchesReview, reviewStack } from "../../review/runPreview";
@@ -31,7 +32,7 @@ export async function requireReviewedUpdate(stack: Stack, reviewed: Review): Pro
 }
 
 /**
- * Shows the planned changes, and asks for confirmation if any is irreversible. Throws if the preview fails or the user
+ * Shows the planned changes, and asks for confirmation if they endanger data. Throws if the preview fails or the user
  * does not confirm.
  */
 export async function confirmUpdate(stack: Stack, flags: readonly string[]): Promise<void> {
@@ -46,10 +47,20 @@ export async function confirmUpdate(stack: Stack, flags: readonly string[]): Pro
     if (review.refused.length > 0) {
         throw new ReportedError(1);
     }
-    const question = `Some of these changes to stack ${stack.name} cannot be undone. Type yes to apply the update:`;
-    if (review.happens.some(({ isFinal }) => isFinal) && !(await isConfirmed(question, "yes"))) {
+    const reason = reasonToAsk(review);
+    if (reason !== undefined && !(await isConfirmed(`${reason} Type yes to apply the update:`, "yes"))) {
         throw new Error("not confirmed, so nothing was changed");
     }
+}
+
+/** Why an update needs the user's consent; undefined if it needs none. */
+export function reasonToAsk({ stack, happens }: Review): string | undefined {
+    if (happens.some(({ isFinal }) => isFinal)) {
+        return `Some of these changes to stack ${stack} cannot be undone.`;
+    }
+    return happens.some(({ what }) => what === unprotects)
+        ? `This turns off the protection of stack ${stack}.`
+        : undefined;
 }
 
 /** The flags of `pulumi up` that must also be passed to its preview. */

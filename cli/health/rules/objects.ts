@@ -1,6 +1,7 @@
 import { metricsService } from "../../../components/addons/metricsServerManifest";
 import { podCounts, workloadKinds } from "../../../components/addons/releases/readiness";
 import { fieldManager } from "../../../components/addons/releases/release";
+import { conflictOf } from "../../../components/changes/claims";
 import { ignoreAnnotation } from "../../../components/changes/risks";
 import type { Inventory } from "../../stack/inventory";
 import { type OwnedObject, pathOf, stubOf } from "../../stack/ownedObjects";
@@ -33,9 +34,8 @@ export const objectRule: Rule = ({ inventory }, { objects }) => {
         return [{ ...drift, severity: "unknown", what, repair: "check API server health", preventsRepair: true }];
     }
     const live = objects.value;
-    const serial = Number(live.get(statePath)?.data?.["serial"] ?? 0);
-    if (serial > inventory.serial) {
-        const what = `this Pulumi state is outdated: its serial (revision number) is ${inventory.serial}, but the cluster is already at serial ${serial}`;
+    const what = conflictOf(inventory, live.get(statePath)?.data)?.what;
+    if (what !== undefined) {
         return [
             {
                 ...drift,

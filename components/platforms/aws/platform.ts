@@ -252,7 +252,7 @@ export class AwsPlatform extends pulumi.ComponentResource implements Platform {
 export async function createAwsPlatform(
     config: ClusterConfig,
     controlPlaneEndpoint: string,
-    { generations, restore, exists = false, isRestored = false, keepSteps }: Omit<MachineRecords, "hosts">,
+    { generations, restore, exists = false, isRestored = false, transformations = [] }: Omit<MachineRecords, "hosts">,
     data: pulumi.Resource,
 ): Promise<AwsPlatform> {
     const nodes = nodeSpecs(config, generations);
@@ -296,6 +296,6 @@ export async function createAwsPlatform(
             surges: !isRestored,
             data,
         },
-        { transformations: keepSteps === undefined ? [] : [keepSteps] },
+        { transformations },
     );
 }

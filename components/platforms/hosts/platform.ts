@@ -95,7 +95,15 @@ export interface ComponentHostInputs {
 export function createHostsPlatform(
     config: ClusterConfig,
     controlPlaneEndpoint: string,
-    { generations, machines, adopted = [], restore, exists = false, isRestored = false }: MachineRecords,
+    {
+        generations,
+        machines,
+        adopted = [],
+        restore,
+        exists = false,
+        isRestored = false,
+        transformations = [],
+    }: MachineRecords,
     data: pulumi.Resource,
     given?: ComponentHostInputs,
 ): HostsPlatform {
@@ -149,8 +157,12 @@ export function createHostsPlatform(
         data,
     };
     return given === undefined
-        ? new HostsPlatform("machines", platform)
-        : new HostsPlatform(`${given.prefix}machines`, { ...platform, prefix: given.prefix }, { parent: given.parent });
+        ? new HostsPlatform("machines", platform, { transformations })
+        : new HostsPlatform(
+              `${given.prefix}machines`,
+              { ...platform, prefix: given.prefix },
+              { parent: given.parent, transformations },
+          );
 }
 
 /**

@@ -37,7 +37,7 @@ export const kubeProxyInContainer = { conntrack: { maxPerCore: 0, min: 0 } };
 export function createLocalPlatform(
     config: ClusterConfig,
     controlPlaneEndpoint: string,
-    { hosts, generations, restore, existingResources = new Set() }: MachineRecords,
+    { hosts, generations, restore, existingResources = new Set(), transformations = [] }: MachineRecords,
     data: pulumi.Resource,
 ): LocalPlatform {
     const nodes = poolsOf(config).flatMap(({ name: pool, role, nodes: names, size }) =>
@@ -59,7 +59,7 @@ export function createLocalPlatform(
         const address = (isPair ? pairAddress : localAddress)(config.localSubnet, name);
         return { name, role: loadBalancer, pool: name, address, size: {}, generation: generations[name] ?? 0 };
     };
-    return new LocalPlatform("machines", {
+    const args = {
         nodes: [...etcd, ...nodes],
         clusterName: `${pulumi.getProject()}-${config.clusterName}`,
         subnet: config.localSubnet,
@@ -74,7 +74,8 @@ export function createLocalPlatform(
         origin: restore.origin,
         existingResources,
         data,
-    });
+    };
+    return new LocalPlatform("machines", args, { transformations });
 }
 
 type Spec = Omit<LocalMachineSpec, "origin">;

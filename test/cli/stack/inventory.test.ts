@@ -19,6 +19,21 @@ function addon(name: string, manifest: string, parent = "") {
 }
 
 describe("inventoryOf", () => {
+    it("has what tells this copy of the state from others", () => {
+        const type = "pulumi:index:Stash";
+        const stashes = Object.entries({
+            revision: { serial: 2, digest: "d" },
+            claim: { claim: "3-bb", follows: ["2-aa"] },
+        }).map(([name, input]) => {
+            const urn = `urn:pulumi:prod::shop::${type}::${cluster.facts.clusterName}-state-${name}`;
+            return { type, urn, inputs: { input } };
+        });
+
+        const { serial, digest, claims } = inventoryOf(cluster, stashes);
+
+        assert.deepEqual([serial, digest, claims], [2, "d", ["2-aa", "3-bb"]]);
+    });
+
     it("lists the objects that a release's step has printed, except Jobs", () => {
         const resource = (type: string, name: string) => ({ type, urn: `urn:pulumi:prod::shop::${type}::${name}` });
         const component = { ...resource("kubeadm:index:Addon", "addon-app"), inputs: { builtIn: true } };

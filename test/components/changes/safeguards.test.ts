@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { platforms } from "../../../components/platforms/platforms";
 import { configDigest } from "../../../components/changes/configDigest";
-import { splitConfirmations } from "../../../components/changes/deletionProtection";
+import { splitConfirmations } from "../../../components/changes/confirmations";
 import { parseLiveCluster } from "../../../components/changes/liveCluster";
 import { localClaims } from "../../../components/changes/localVolumes";
 import { ownershipProblems } from "../../../components/changes/ownership";
@@ -50,8 +50,8 @@ describe("the safeguards of an update", () => {
 });
 
 describe("ownershipProblems", () => {
-    const state = { stackId: "a", serial: 9, digest: "d", keys: { "etcd-key": "k" } };
-    const own = { "stack-id": "a", serial: "9", digest: "d", format: "2", "etcd-key": "k" };
+    const state = { stackId: "a", serial: 9, digest: "d", claims: ["8-aa", "9-bb"], keys: { "etcd-key": "k" } };
+    const own = { "stack-id": "a", serial: "9", digest: "d", claim: "9-bb", format: "2", "etcd-key": "k" };
 
     for (const [title, record, expected] of [
         ["accepts its own record", own, /^$/],
@@ -59,6 +59,11 @@ describe("ownershipProblems", () => {
         ["accepts a record that an interrupted update left behind", { ...own, serial: "8", digest: "c" }, /^$/],
         ["refuses a later serial", { ...own, serial: "10" }, /serial .* is 9, but the cluster has recorded serial 10/],
         ["refuses a fork", { ...own, digest: "e" }, /another copy of this Pulumi state/],
+        ["accepts the bare claim in a restored cluster", { claim: "9-bb" }, /^$/],
+        ["accepts a cluster that its last claim never reached", { ...own, serial: "8", claim: "8-aa" }, /^$/],
+        ["refuses a fork with the same configuration", { ...own, claim: "9-cc" }, /another copy/],
+        ["refuses a fork with a lower serial", { ...own, serial: "7", claim: "7-cc" }, /another copy/],
+        ["refuses another unfinished update", { ...own, claim: "10-cc" }, /serial 10.*add claim-10-cc to/],
         ["refuses another stack", { ...own, "stack-id": "b" }, /has stack-id b, but this stack's ID is a/],
         ["refuses another key", { ...own, "etcd-key": "l" }, /its original etcd-key/],
     ] as const) {
@@ -100,7 +105,20 @@ describe("localClaims", () => {
 
 describe("splitConfirmations", () => {
     it("counts each entry once, and forgets entries that were removed from the list", () => {
-        assert.deepEqual(splitConfirmations(["a", "b", "a"], ["a", "c"]), { used: ["a"], valid: ["b", "a"] });
+        const { used, valid } = splitConfirmations(["a", "b", "a"], { confirmed: ["a", "c"] });
+
+        assert.deepEqual({ used, valid }, { used: ["a"], valid: ["b", "a"] });
+    });
+
+    it("accepts an entry with a serial only for that serial", () => {
+        const listed = ["a@7", "b @ 7", "c@6", "d@8", "e@17", "f@70", "g@", "@7"];
+
+        assert.deepEqual(splitConfirmations(listed, { serial: 7 }), {
+            used: [],
+            valid: [],
+            current: ["a", "b"],
+            serial: 7,
+        });
     });
 });
 

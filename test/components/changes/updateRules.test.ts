@@ -18,7 +18,7 @@ const onAws = clusterOf(aws);
 describe("facts", () => {
     it("record the nodes and the immutable settings", () => {
         assert.deepEqual(clusterOf({ controlPlaneNodes: "1", workerNodes: "1" }), {
-            schema: 4,
+            schema: 5,
             platform: "local",
             clusterName: "dev",
             kubernetesVersion: "1.36.4",
@@ -370,7 +370,7 @@ describe("a change is refused when", () => {
         "use the version that made the last update, or a newer one";
 
     it("the facts have a newer format", () => {
-        assert.deepEqual(validateUpdate({ ...before, schema: 5 }, before), [unreadable]);
+        assert.deepEqual(validateUpdate({ ...before, schema: 6 }, before), [unreadable]);
     });
 
     it("the facts are malformed", () => {
@@ -422,7 +422,7 @@ describe("the facts read from a stack", () => {
 
     it("are undefined if no update has completed or the output is not readable", () => {
         assert.equal(parseFacts(undefined), undefined);
-        assert.equal(parseFacts({ ...before, schema: 5 }), undefined);
+        assert.equal(parseFacts({ ...before, schema: 6 }), undefined);
     });
 });
 

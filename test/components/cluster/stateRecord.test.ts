@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
+import { gunzipSync } from "node:zlib";
 import { configuredProgram } from "../../support/configuredProgram";
 import type { RegisteredResource } from "../../support/mockPulumi";
 import { MockStack } from "../../support/mockStack";
+import { programLog } from "../../support/programLog";
 
 describe("the record of the state", () => {
     let stack: MockStack;
@@ -40,6 +42,22 @@ describe("the record of the state", () => {
             "stack-pki-service-account-key",
             "stack-state-record",
         ]);
+    });
+
+    it("accepts only the claims of this update and the one before", async () => {
+        const claim = (): string => (JSON.parse(stack.read("record") ?? "") as { claim: string }).claim;
+        const earlier = claim();
+
+        const record = (await stack.up({ workerNodes: 2 })).find(({ name }) => name === "stack-state-record");
+
+        const [, packed = ""] = /^REMOTE_SCRIPT='(.*)'$/m.exec(String(record?.inputs["stdin"])) ?? [];
+        assert.ok(gunzipSync(Buffer.from(packed, "base64")).includes(`CLAIMS=('${earlier}' '${claim()}')`));
+    });
+
+    it("loses its protection only with an announcement", async () => {
+        const log = await programLog("preview", () => stack.up({ deletionProtection: false }));
+
+        assert.match(JSON.stringify(log), /turned off.*\(deletionProtection\)/);
     });
 
     it("can be destroyed once deletionProtection is off, like all other resources", async () => {

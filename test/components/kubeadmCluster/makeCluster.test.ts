@@ -14,11 +14,22 @@ describe("a change of a running cluster", () => {
         stack.remove();
     });
 
-    for (const skipped of ["control-plane-1-settle", "worker-rollout", "stack-state-revision"]) {
-        it(`stays out of the facts while Pulumi skips ${skipped}`, async () => {
+    const edit = { kubelet: { maxPods: 57 }, sysctls: { "net.core.somaxconn": 5000 }, replace: ["worker-1"] };
+    const steps = [
+        "control-plane-1-settle",
+        "control-plane-1-sysctls",
+        "machines-worker-1",
+        "worker-rollout",
+        "stack-state-record",
+    ];
+
+    const cases = steps.flatMap((name) => [[name, false] as const, [name, true] as const]);
+
+    for (const [step, fails] of [...cases, ["stack-state-revision", false] as const]) {
+        it(`stays out of the facts while ${step} ${fails ? "fails" : "is skipped"}`, async () => {
             const { facts } = stack.state.outputs;
 
-            await stack.up({ kubelet: { maxPods: 57 } }, skipped);
+            await stack.up(edit, step, fails);
             const partial = stack.state.outputs;
             await stack.up();
 

@@ -154,18 +154,6 @@ describe("ProgramStep", () => {
         assert.match(await valueOf(step.stdout), /the update has ended/);
     });
 
-    for (const [state, expected] of [
-        [{}, true],
-        [{ stdin: "older" }, false],
-        [{ triggers: ["older"] }, false],
-    ] as const) {
-        it(`has ${expected ? "" : "not "}run as described if the state differs by ${JSON.stringify(state)}`, async () => {
-            await mockPulumi({ outputs: () => state });
-
-            assert.equal(await newStep(answer("")).ranAsDescribed(), expected);
-        });
-    }
-
     function newStep(run: ProgramStepArgs["run"]): ProgramStep {
         const server = new StepServer(pulumi.output("cluster"));
         return new ProgramStep("step", { server, triggers: ["machine"], stdin: "current", run }, {});

@@ -1,12 +1,8 @@
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
 import { packWithIntent } from "../../../components/machine/intent";
-import {
-    keepUnchangedSteps,
-    RemoteScript,
-    type RemoteScriptArgs,
-    trackSteps,
-} from "../../../components/machine/remoteScript";
+import { trackSteps } from "../../../components/machine/receipts";
+import { keepUnchangedSteps, RemoteScript, type RemoteScriptArgs } from "../../../components/machine/remoteScript";
 import { Script } from "../../../components/machine/script";
 import { type MockPulumi, mockPulumi } from "../../support/mockPulumi";
 
@@ -161,7 +157,7 @@ describe("a RemoteScript whose text has changed since its last run", () => {
     /** Declares the step. If `isSkipped`, Pulumi returns the outputs of the last run, as it does with `--target`. */
     async function declare(given: Partial<RemoteScriptArgs>, isSkipped = false) {
         const last = { stdin: olderRun(), triggers: ["machine 1"] };
-        const engine = await mockPulumi({ outputs: () => (isSkipped ? last : {}) });
+        const engine = await mockPulumi({ outputs: () => ({ stdout: "", ...(isSkipped ? last : {}) }) });
         const keep = keepUnchangedSteps({
             "urn:pulumi:stack::project::command:remote:Command::step": { outputs: last },
         });

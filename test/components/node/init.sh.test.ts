@@ -7,6 +7,7 @@ import { programScript } from "../../support/programScripts";
 const init = programScript("init");
 const values = {
     NODE: "control-plane-1",
+    CLAIM: "2-ab",
     IDENTITY: "container-1",
     ADDRESS: "10.0.0.11",
     HAS_ETCD: true,
@@ -208,7 +209,7 @@ describe("init.sh with a snapshot", () => {
             "control-plane-1: deleting the stale Nodes of the restored snapshot",
             "control-plane-1: annotating the Node",
         ]);
-        const steps = node.calls().filter((line) => /^(etcdutl|kubeadm|kubectl .*delete)/.test(line));
+        const steps = node.calls().filter((line) => /^(etcdutl|kubeadm|kubectl .*(delete|create))/.test(line));
         assert.deepEqual(
             steps.map((line) => line.replaceAll(node.path("/"), "/").replace(/ --kubeconfig .*:6443/, "")),
             [
@@ -222,6 +223,7 @@ describe("init.sh with a snapshot", () => {
                     "--field-selector spec.nodeName!=control-plane-1 --force --grace-period 0",
                 "kubectl --namespace kube-system delete lease kube-controller-manager kube-scheduler --ignore-not-found",
                 "kubectl --namespace kube-system delete configmap pulumi-kubeadm-state --ignore-not-found",
+                "kubectl --namespace kube-system create configmap pulumi-kubeadm-state --from-literal claim=2-ab",
             ],
         );
         assert.equal(node.exists(file), false);

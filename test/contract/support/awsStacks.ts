@@ -5,6 +5,7 @@ import { LocalWorkspace, type PulumiFn, type Stack } from "@pulumi/pulumi/automa
 import { parse } from "yaml";
 import { textsOf } from "../../support/configOf";
 import "../../support/withoutStackTraces";
+import { removeSavedSnapshot } from "../../support/simulatedCluster";
 import { engineEnvironment } from "./engineEnvironment";
 import "./isolatedConnections";
 import { standInLog } from "./standInPlugins";
@@ -26,6 +27,7 @@ export class AwsStacks {
     async make(name: string, example: string, program: PulumiFn): Promise<Stack> {
         // A new stack has a new cluster.
         rmSync(join(this.folder, "cluster", "record"), { force: true });
+        rmSync(join(this.folder, "cluster", "lock"), { force: true });
         const file = join(project, `Pulumi.${example}.yaml`);
         const { config } = parse(readFileSync(file, "utf8")) as { readonly config: Readonly<Record<string, unknown>> };
         const stack = await LocalWorkspace.createOrSelectStack(
@@ -83,6 +85,7 @@ export class AwsStacks {
     }
 
     remove(): void {
+        removeSavedSnapshot(join(this.folder, "cluster"));
         rmSync(this.folder, { recursive: true, force: true });
     }
 }

@@ -5,7 +5,7 @@ import type * as pulumi from "@pulumi/pulumi";
 // The SDK's main module takes three times as long to load, and the engine starts this program for every command.
 import { main } from "@pulumi/pulumi/provider/server";
 import { anyVpc, awsResults } from "../../support/awsOutputs";
-import { runOnSimulatedCluster } from "../../support/simulatedCluster";
+import { answerLocalRun, runOnSimulatedCluster } from "../../support/simulatedCluster";
 
 /** Holds the stand-in's log and its control files, such as `image` and `kill`. */
 const folder = process.env.AWS_STAND_IN ?? "";
@@ -80,7 +80,7 @@ class StandIn implements pulumi.provider.Provider {
 
     invoke(token: string, inputs: Values): Promise<pulumi.provider.InvokeResult> {
         if (token === "command:local:run") {
-            return Promise.resolve({ outputs: { stdout: runOnSimulatedCluster(cluster, inputs["stdin"]) } });
+            return Promise.resolve({ outputs: answerLocalRun(cluster, inputs) });
         }
         const image = () => ({ value: readFileSync(join(folder, "image"), "utf8") });
         const answer = awsResults({ ...anyVpc, "aws:ssm/getParameter:getParameter": image });

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import { reviewEnvironment } from "../../../components/changes/announcement";
+import { removeSavedSnapshot } from "../../support/simulatedCluster";
 import "../../support/withoutStackTraces";
 import { engineEnvironment } from "./engineEnvironment";
 import { standInLog } from "./standInPlugins";
@@ -114,6 +115,7 @@ export class StandInStack {
     }
 
     remove(): void {
+        removeSavedSnapshot(join(this.folder, "cluster"));
         rmSync(this.folder, { recursive: true });
     }
 

@@ -8,7 +8,18 @@ describe("a request for conformance", () => {
     const machines = usual.machines.map((each) => (each.name === "worker-1" ? { ...each, version: "1.1.1" } : each));
     const withTaints = (described: typeof usual, names: readonly string[], taints: string[]) => {
         const nodes = new Map(names.map((name) => [name, { labels: {}, taints }]));
-        return { ...described, inventory: { objects: [], nodes, sysctls: {}, serial: 1, urnOf: () => undefined } };
+        return {
+            ...described,
+            inventory: {
+                objects: [],
+                nodes,
+                sysctls: {},
+                serial: 1,
+                digest: "d",
+                claims: ["none"],
+                urnOf: () => undefined,
+            },
+        };
     };
     const withControlPlaneTaints = (...taints: string[]) => withTaints(fixed(1, 1), ["control-plane-1"], taints);
     const controlPlanes = ["control-plane-1", "control-plane-2", "control-plane-3"];

@@ -57,6 +57,12 @@ describe("the health rule for objects", () => {
             /^wrong.*is outdated.*\[]$/,
         ],
         [
+            "finds another configuration under the same serial",
+            proxy,
+            { [pathOf(stubOf("ConfigMap", "pulumi-kubeadm-state"))]: { metadata, data: { serial: "1", digest: "e" } } },
+            /^wrong.*updated from another copy/,
+        ],
+        [
             "expects no node-dns without CoreDNS",
             nodeDns,
             { [pathOf(stubOf("Deployment", "coredns"))]: { metadata, spec: { replicas: 0 } } },
