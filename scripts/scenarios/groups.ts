@@ -40,14 +40,14 @@ export const groups: Groups = {
         ["ownCa"],
     ],
     // Each asserts the creation of its cluster, or the first serial of its state.
-    existingMachines: separately("slowBoot", "hosts", "mistakes", "adoptOwn"),
+    existingMachines: separately("slowBoot", "hosts", "mistakes", "safeguards", "adoptOwn"),
     oneControlPlane: [
         ["charts", "registryCa", "s3", "twoLoadBalancers", "userData"],
         ["workerPools", "withoutNodes"],
         // Both assert addons that the first update installs, `serving` on an older version of Kubernetes.
         ...separately("app", "serving"),
     ],
-    component: [["ownProgram", "repair"]],
+    component: [["ownProgram", "repair", "componentSafeguards"]],
     // Each asserts how a cluster of its kind is created.
     creation: separately(
         "adoptKubeadm",

@@ -106,6 +106,16 @@ describe("a user's own program", () => {
             await assertCommandsWork("lab", ["control-plane-1"], ["--cluster", "lab"]);
         });
 
+        it("refuses to restore one cluster's snapshot in the other", async () => {
+            const restoreFrom = (await cli("backup", "--cluster", "lab").succeeds()).trim();
+            await configure("settings", { ...containerSettings, restoreFrom });
+
+            const { stdout } = await cli("review").finished;
+            await configure("settings", containerSettings);
+
+            assert.match(stdout, /^dev: refused.*KubeadmCluster shop.*another cluster, named lab/s);
+        });
+
         it("reboots a node of one cluster", async () => {
             await assertReboots("shop-worker-1", "--cluster", "shop", "worker-1");
         });
