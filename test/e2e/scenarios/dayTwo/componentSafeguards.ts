@@ -14,7 +14,10 @@ describe("the safeguards of a protected component", () => {
 
     after(() => update({ deletionProtection: false }));
 
-    safeguardsHold({ ...project, name: "shop", environment: () => project.environment, configure });
+    // Pulumi remembers the selected stack per backend, so a copy of the state has none.
+    const environment = (): NodeJS.ProcessEnv => ({ ...project.environment, PULUMI_STACK: "dev" });
+
+    safeguardsHold({ ...project, name: "shop", environment, configure });
 });
 
 async function configure(edit: Settings): Promise<string> {
