@@ -6,7 +6,7 @@
 
 main() {
   local answer
-  echo "lock $(held_lock)"
+  held_lock | sed 's/^/lock /'
   if answer=$(read_objects 2>&1); then
     printf '%s\napi live\n' "$answer"
   elif [[ $answer == *"signed by unknown authority"* ]]; then
