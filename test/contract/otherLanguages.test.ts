@@ -25,7 +25,7 @@ describe("the plugin for other languages", () => {
         // The CLI and the policy pack need these, and the plugin has neither.
         assert.deepEqual(
             Object.keys(dependencies).filter((name) => !(name in own.dependencies)),
-            ["@pulumi/policy", "commander", "diff", "execa", "p-map", "signal-exit"],
+            ["@pulumi/policy", "commander", "diff", "execa", "p-map"],
         );
     });
 
