@@ -42,7 +42,9 @@ export class Plugin {
         const child = spawn(executable, [engine.address], { env: environment, stdio: ["ignore", "pipe", "inherit"] });
         try {
             const port = await firstLine(child);
-            const client = new ResourceProviderClient(`127.0.0.1:${port}`, credentials.createInsecure());
+            const client = new ResourceProviderClient(`127.0.0.1:${port}`, credentials.createInsecure(), {
+                "grpc.max_receive_message_length": -1,
+            });
             const request = new messages.ConfigureRequest()
                 .setAcceptsecrets(true)
                 .setAcceptresources(true)

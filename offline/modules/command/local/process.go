@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"strings"
-	"syscall"
 
 	"github.com/pulumi/pulumi-go-provider/infer"
 	"github.com/pulumi/pulumi-go-provider/infer/types"
@@ -64,11 +63,7 @@ func (p *Process) run(ctx context.Context, command string, previous output.Strea
 	capture := output.NewCapture(ctx, output.LoggingOf(p.Logging))
 	process := p.prepare(ctx, command, previous)
 	process.Stdout, process.Stderr = capture.Stdout, capture.Stderr
-	err := process.Run()
-	if err != nil && ctx.Err() != nil {
-		err = ctx.Err()
-	}
-	streams, err := capture.Finish(command, err)
+	streams, err := capture.Finish(command, process.Run())
 	if err != nil {
 		return Result{}, err
 	}
@@ -93,10 +88,6 @@ func (p *Process) prepare(ctx context.Context, command string, previous output.S
 	for name, value := range variables {
 		process.Env = append(process.Env, name+"="+value)
 	}
-
-	// A group of its own, so that the processes which the interpreter started end with it.
-	process.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	process.Cancel = func() error { return syscall.Kill(-process.Process.Pid, syscall.SIGKILL) }
 	return process
 }
 

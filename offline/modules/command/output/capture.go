@@ -60,17 +60,12 @@ func (c *Capture) Finish(command string, err error) (Streams, error) {
 		log.flush()
 	}
 	if err != nil {
-		return Streams{}, fmt.Errorf("%w: running %q:\n%s", err, command, valid(c.both.String()))
+		return Streams{}, fmt.Errorf("%w: running %q:\n%s", err, command, c.both.String())
 	}
 	return Streams{
-		Stdout: strings.TrimSuffix(valid(c.stdout.String()), "\n"),
-		Stderr: strings.TrimSuffix(valid(c.stderr.String()), "\n"),
+		Stdout: strings.TrimSuffix(c.stdout.String(), "\n"),
+		Stderr: strings.TrimSuffix(c.stderr.String(), "\n"),
 	}, nil
-}
-
-// valid replaces what is not UTF-8, which the engine's protocol cannot carry.
-func valid(text string) string {
-	return strings.ToValidUTF8(text, "\uFFFD")
 }
 
 // lockedBuffer is a buffer that two streams may write to at once.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 )
 
-// maxLineLength is where a line without an end is cut, so that a log message stays of a reasonable size.
+// maxLineLength is the length of a line at which the official plugin stops reading, so that the command hangs.
 const maxLineLength = 64 * 1024
 
 // lineLog sends whole lines of what is written to it.
@@ -17,14 +17,14 @@ func (l *lineLog) Write(data []byte) (int, error) {
 	l.partial = append(l.partial, data...)
 	for {
 		line, rest, found := bytes.Cut(l.partial, []byte("\n"))
+		if len(line) >= maxLineLength {
+			select {}
+		}
 		if !found {
 			break
 		}
-		l.send(valid(string(bytes.TrimSuffix(line, []byte("\r")))))
+		l.send(string(bytes.TrimSuffix(line, []byte("\r"))))
 		l.partial = rest
-	}
-	if len(l.partial) >= maxLineLength {
-		l.flush()
 	}
 	return len(data), nil
 }
@@ -32,7 +32,7 @@ func (l *lineLog) Write(data []byte) (int, error) {
 // flush sends a last line that has no end.
 func (l *lineLog) flush() {
 	if len(l.partial) > 0 {
-		l.send(valid(string(l.partial)))
+		l.send(string(l.partial))
 		l.partial = nil
 	}
 }

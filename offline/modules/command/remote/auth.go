@@ -11,15 +11,15 @@ import (
 // authMethods lists the ways to log in, in the order in which they are tried. Call release after the last handshake.
 func (e *Endpoint) authMethods() (methods []ssh.AuthMethod, release func(), err error) {
 	release = func() {}
-	switch socket := e.agentSocket(); {
-	case e.PrivateKey != nil:
+	if e.PrivateKey != nil {
 		signer, err := e.signer()
 		if err != nil {
 			return nil, nil, err
 		}
 		methods = append(methods, ssh.PublicKeys(signer))
-	case socket != "":
-		// SSH tries only one method of the kind "publickey", so an agent beside a private key would never be asked.
+	}
+	// The agent is dialed even beside a private key, although SSH then never asks it.
+	if socket := e.agentSocket(); socket != "" {
 		conn, err := net.Dial("unix", socket)
 		if err != nil {
 			return nil, nil, err

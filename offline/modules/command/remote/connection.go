@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net"
-	"time"
 
 	"github.com/pulumi/pulumi-go-provider/infer"
 	"golang.org/x/crypto/ssh"
@@ -46,69 +45,53 @@ func (c *client) Close() {
 	}
 }
 
-// dial connects, trying again as often as the connection allows.
+// dial connects, trying again as often as the connection allows. No handshake has a time limit.
 func (c *Connection) dial(ctx context.Context) (*client, error) {
 	if c.Proxy == nil {
-		direct, err := c.handshake(ctx, "Dial", dialTCP)
-		if err != nil {
-			return nil, err
-		}
-		return &client{Client: direct}, nil
+		direct, err := c.connect(ctx, "Dial")
+		return &client{Client: direct}, err
 	}
-
-	proxy, err := c.Proxy.handshake(ctx, "Dial proxy", dialTCP)
+	proxy, err := c.Proxy.connect(ctx, "Dial proxy")
 	if err != nil {
 		return nil, fmt.Errorf("proxy: %w", err)
 	}
-	behind, err := c.handshake(ctx, "Dial", proxy.DialContext)
+	behind, err := c.connectThrough(ctx, proxy)
 	if err != nil {
-		_ = proxy.Close()
 		return nil, fmt.Errorf("proxy: %w", err)
 	}
 	return &client{Client: behind, proxy: proxy}, nil
 }
 
-type dialFunc func(ctx context.Context, network, address string) (net.Conn, error)
-
-// dialTCP notices within a minute that the other side is gone, so that no command waits for it for ever.
-func dialTCP(ctx context.Context, network, address string) (net.Conn, error) {
-	dialer := net.Dialer{KeepAliveConfig: net.KeepAliveConfig{
-		Enable: true, Idle: 15 * time.Second, Interval: 15 * time.Second, Count: 3,
-	}}
-	return dialer.DialContext(ctx, network, address)
-}
-
-// handshake connects over what dial gives until it succeeds or the endpoint's limit of errors is reached.
-func (e *Endpoint) handshake(ctx context.Context, what string, dial dialFunc) (*ssh.Client, error) {
+func (e *Endpoint) connect(ctx context.Context, what string) (*ssh.Client, error) {
 	config, release, err := e.clientConfig()
 	if err != nil {
 		return nil, err
 	}
 	defer release()
+	config.Timeout = e.perDialTimeout()
 	return retry(ctx, what, e.dialErrorLimit(), func() (*ssh.Client, error) {
-		return e.handshakeOnce(ctx, config, dial)
+		return ssh.Dial("tcp", e.address(), config)
 	})
 }
 
-func (e *Endpoint) handshakeOnce(ctx context.Context, config *ssh.ClientConfig, dial dialFunc) (*ssh.Client, error) {
-	if limit := e.perDialTimeout(); limit > 0 {
-		limited, cancel := context.WithTimeout(ctx, limit)
-		defer cancel()
-		ctx = limited
-	}
-	conn, err := dial(ctx, "tcp", e.address())
+// connectThrough retries a failed handshake on the same, closed connection, so the first failure is final.
+func (e *Endpoint) connectThrough(ctx context.Context, proxy *ssh.Client) (*ssh.Client, error) {
+	config, release, err := e.clientConfig()
 	if err != nil {
 		return nil, err
 	}
-	// A deadline on conn would do the same, but a connection through a proxy has none.
-	keep := context.AfterFunc(ctx, func() { _ = conn.Close() })
-	sshConn, channels, requests, err := ssh.NewClientConn(conn, e.address(), config)
-	if !keep() {
-		err = fmt.Errorf("ssh: no handshake with %s: %w", e.address(), ctx.Err())
-	}
+	defer release()
+	tunnel, err := retry(ctx, "Dial from proxy", e.dialErrorLimit(), func() (net.Conn, error) {
+		return proxy.Dial("tcp", e.address())
+	})
 	if err != nil {
-		_ = conn.Close()
 		return nil, err
 	}
-	return ssh.NewClient(sshConn, channels, requests), nil
+	return retry(ctx, "Dial", e.dialErrorLimit(), func() (*ssh.Client, error) {
+		conn, channels, requests, err := ssh.NewClientConn(tunnel, e.address(), config)
+		if err != nil {
+			return nil, err
+		}
+		return ssh.NewClient(conn, channels, requests), nil
+	})
 }

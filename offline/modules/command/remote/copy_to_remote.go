@@ -33,12 +33,12 @@ func (i *CopyToRemoteInputs) Annotate(a infer.Annotator) {
 	a.Describe(&i.RemotePath, "Where to copy to; into it, if it is a directory. Missing parents are made.")
 }
 
-// Check refuses a source that is not on this computer's disk or a text. An unknown one is checked when it is known.
+// Check refuses a source that is not on this computer's disk or a text. It refuses an unknown one too.
 func (*CopyToRemote) Check(
 	ctx context.Context, request infer.CheckRequest,
 ) (infer.CheckResponse[CopyToRemoteInputs], error) {
 	inputs, failures, err := infer.DefaultCheck[CopyToRemoteInputs](ctx, request.NewInputs)
-	if err == nil && !request.NewInputs.Get("source").HasComputed() {
+	if err == nil {
 		failures = append(failures, checkSource(inputs.Source)...)
 	}
 	return infer.CheckResponse[CopyToRemoteInputs]{Inputs: inputs, Failures: failures}, err
@@ -67,12 +67,20 @@ func (*CopyToRemote) Create(
 	return infer.CreateResponse[CopyToRemoteInputs]{ID: id, Output: request.Inputs}, err
 }
 
-// Update copies the source again.
+func (i *CopyToRemoteInputs) sourceHash() string {
+	if i.Source.Archive != nil {
+		return i.Source.Archive.Hash
+	}
+	return i.Source.Asset.Hash
+}
+
+// Update copies the source again if it or its destination path has changed, but not for another machine.
 func (*CopyToRemote) Update(
 	ctx context.Context, request infer.UpdateRequest[CopyToRemoteInputs, CopyToRemoteInputs],
 ) (infer.UpdateResponse[CopyToRemoteInputs], error) {
 	var err error
-	if !request.DryRun {
+	before, after := &request.State, &request.Inputs
+	if !request.DryRun && (before.sourceHash() != after.sourceHash() || before.RemotePath != after.RemotePath) {
 		err = request.Inputs.upload(ctx)
 	}
 	return infer.UpdateResponse[CopyToRemoteInputs]{Output: request.Inputs}, err

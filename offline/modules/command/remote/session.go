@@ -3,9 +3,9 @@ package remote
 import (
 	"context"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
+	"strings"
 
 	provider "github.com/pulumi/pulumi-go-provider"
 	"golang.org/x/crypto/ssh"
@@ -22,9 +22,7 @@ func (s *CommandState) run(ctx context.Context, command *string) error {
 	if err != nil {
 		return err
 	}
-	// Like the official plugin, leave the connection open, so that tests see the load that it puts on a machine.
-	defer context.AfterFunc(ctx, client.Close)()
-
+	// The connection stays open afterwards, and neither a timeout nor a cancellation closes it.
 	session, err := client.NewSession()
 	if err != nil {
 		return err
@@ -36,31 +34,12 @@ func (s *CommandState) run(ctx context.Context, command *string) error {
 
 	capture := output.NewCapture(ctx, output.LoggingOf(s.Logging))
 	session.Stdout, session.Stderr = capture.Stdout, capture.Stderr
-	err = runWithInput(session, *command, valueOr(s.Stdin, ""))
-	if err != nil && ctx.Err() != nil {
-		err = ctx.Err()
-	}
-	streams, err := capture.Finish(*command, err)
+	session.Stdin = strings.NewReader(valueOr(s.Stdin, ""))
+	streams, err := capture.Finish(*command, session.Run(*command))
 	if err == nil {
 		s.Streams = streams
 	}
 	return err
-}
-
-// runWithInput runs command. Unlike with Session.Stdin, a command may succeed without reading all of its input.
-func runWithInput(session *ssh.Session, command, input string) error {
-	stdin, err := session.StdinPipe()
-	if err != nil {
-		return err
-	}
-	if err := session.Start(command); err != nil {
-		return err
-	}
-	go func() {
-		_, _ = io.WriteString(stdin, input)
-		_ = stdin.Close()
-	}()
-	return session.Wait()
 }
 
 func (s *CommandState) setEnvironment(ctx context.Context, session *ssh.Session) error {

@@ -20,7 +20,6 @@ func (i *CopyToRemoteInputs) upload(ctx context.Context) error {
 		return err
 	}
 	defer client.Close()
-	defer context.AfterFunc(ctx, client.Close)()
 
 	files, err := sftp.NewClient(client.Client, sftp.UseConcurrentWrites(true))
 	if err != nil {
