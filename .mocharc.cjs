@@ -11,6 +11,9 @@ const namesFiles = process.argv.some((argument) => argument.endsWith(".test.ts")
 // is a socket, and Node's pipes are sockets.
 process.env.SHLVL ??= "1";
 
+// The program refuses a stale socket, and no test may depend on the agent of whoever runs it.
+delete process.env.SSH_AUTH_SOCK;
+
 module.exports = {
     // Enlarges V8's young generation. With the default size, mock tests spend a third of their time collecting garbage.
     "node-option": [

@@ -37,9 +37,14 @@ describe("the scripts for machines", () => {
 describe("the parts of a script", () => {
     scriptFiles().forEach(([file = "", ...shared]) => {
         it(`define no function or constant twice in ${file} and its ${String(shared.length)} shared parts`, () => {
-            const names = ["prelude.sh", "http-proxy.sh", ...shared, ...(optionalParts[file] ?? []), file].flatMap(
-                (each) => [...functionsOf(each), ...constantsOf(each)],
-            );
+            const names = [
+                "prelude.sh",
+                "http-proxy.sh",
+                "clip-errors.sh",
+                ...shared,
+                ...(optionalParts[file] ?? []),
+                file,
+            ].flatMap((each) => [...functionsOf(each), ...constantsOf(each)]);
 
             assert.deepEqual(
                 names.filter((name, index) => names.indexOf(name) !== index),

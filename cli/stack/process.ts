@@ -1,6 +1,9 @@
 import { constants } from "node:os";
 import { execa } from "execa";
 
+/** How long running steps may take to finish after Ctrl-C. */
+const secondsToFinish = 3;
+
 /** The result of a child process. */
 export interface Captured {
     /** As in a shell, this is 127 if the program was not found, and 128 + N if signal N killed it. */
@@ -36,7 +39,7 @@ export async function capture(file: string, args: readonly string[], options: Ca
 
 /**
  * Runs a program on this terminal and returns its exit code. On Ctrl-C, the child receives the signal and this process
- * waits for the child to exit, so that Pulumi can finish its current operations and release its lock.
+ * waits for the child to exit, so that Pulumi can save its state and release its lock.
  */
 export async function runForeground(
     file: string,
@@ -50,15 +53,35 @@ export async function runForeground(
         cleanup: false,
         forceKillAfterDelay: false,
     });
-    const keepWaiting = (): void => undefined;
-    const forward = (): void => void child.kill("SIGTERM");
-    process.on("SIGINT", keepWaiting).on("SIGTERM", forward);
+    let timer: NodeJS.Timeout | undefined;
+    const interrupt = (): void => {
+        timer ??= setTimeout(() => void stopCommandPlugins(child.pid), secondsToFinish * 1000);
+    };
+    const forward = (): void => {
+        child.kill("SIGTERM");
+        interrupt();
+    };
+    process.on("SIGINT", interrupt).on("SIGTERM", forward);
     const result = await child;
-    process.off("SIGINT", keepWaiting).off("SIGTERM", forward);
+    process.off("SIGINT", interrupt).off("SIGTERM", forward);
+    clearTimeout(timer);
     if (result.code === "ENOENT") {
         throw new Error(`${file} is not on PATH`);
     }
     return exitCodeOf(result);
+}
+
+/** Ends the running steps of a `pulumi` process. The command plugin ignores Pulumi's own cancellation (ADR 40). */
+async function stopCommandPlugins(parent: number | undefined): Promise<void> {
+    const { stdout } = await capture("pgrep", ["-P", String(parent), "-f", "pulumi-resource-command"]);
+    for (const plugin of stdout.match(/\d+/g) ?? []) {
+        try {
+            // Each plugin leads a process group, which includes its local commands.
+            process.kill(-Number(plugin));
+        } catch {
+            // The plugin has just exited.
+        }
+    }
 }
 
 function exitCodeOf({ exitCode, signal }: { readonly exitCode?: number; readonly signal?: NodeJS.Signals }): number {

@@ -5,7 +5,7 @@ import { messageOf } from "../../config/values/readers";
 import { readSnapshotContent, type SnapshotContent } from "../etcd/snapshotContent";
 import { noSnapshot, type Snapshot } from "../etcd/snapshotFile";
 import { snapshotToRestore } from "../etcd/snapshotToRestore";
-import { requireAgent } from "../machine/sshAgent";
+import { refuseStaleAgent, requireAgent } from "../machine/sshAgent";
 import { type KeyPlan, neverRotated, positionOf } from "../pki/versions";
 import { endpointForNodes } from "../platforms/platforms";
 import { adoptionFacts, adoptionProblems } from "./adoption";
@@ -53,8 +53,11 @@ export interface Plan extends Change {
 /** Compares the configuration with the Pulumi state and the running cluster. Throws if the update must not start. */
 export async function planUpdate(request: UpdateRequest, opts: pulumi.InvokeOptions): Promise<Plan> {
     const { config, resources, prefix } = request;
-    if (config.hostsAgent === true && !pulumi.runtime.isDryRun()) {
-        requireAgent();
+    if (!pulumi.runtime.isDryRun()) {
+        if (config.hostsAgent === true) {
+            requireAgent();
+        }
+        await refuseStaleAgent();
     }
     const change = await validChange(request, opts);
     const { before, after, keyPlan } = change;

@@ -26,3 +26,14 @@ export class UpdateClaim extends pulumi.ComponentResource {
         this.registerOutputs();
     }
 }
+
+/**
+ * Options that make the engine refuse `up --plan` at this resource, instead of halfway through the update (ADR 19).
+ * A program cannot see that flag. But an option that differs from the preview violates the plan, and the engine prints
+ * it. Without a plan, this one has no effect.
+ */
+export function refusePlans(): pulumi.ResourceOptions {
+    const advice =
+        "a change of the cluster cannot follow a plan, and nothing was changed; run pulumi up without --plan, --strict and PULUMI_EXPERIMENTAL";
+    return pulumi.runtime.isDryRun() ? { ignoreChanges: [JSON.stringify([advice])] } : {};
+}

@@ -11,7 +11,7 @@ import { planUpdate } from "../changes/planUpdate";
 import { protectionEffects } from "../changes/removalEffects";
 import type { LastOutputs } from "../changes/remembered";
 import { neverRestored } from "../changes/restores";
-import { UpdateClaim } from "../changes/updateClaim";
+import { refusePlans, UpdateClaim } from "../changes/updateClaim";
 import { type ClusterAccess, clusterAccess } from "../cluster/access";
 import { Cluster } from "../cluster/cluster";
 import { clusterDataMarker } from "../cluster/restore";
@@ -20,6 +20,7 @@ import { trackSteps } from "../machine/receipts";
 import { keepUnchangedSteps } from "../machine/remoteScript";
 import { logStepWarnings } from "../machine/stepWarnings";
 import { unmarkUnknownSecrets } from "../machine/unknownSecrets";
+import { Watchdog } from "../machine/watchdog";
 import { checkUserDataSize } from "../node/userDataSize";
 import type { MachineRecords, Platform } from "../platforms/platform";
 import type { ClusterConfig } from "../../config/clusterConfig";
@@ -95,14 +96,23 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
     await Promise.all(configWarnings(config).map((warning) => advise(warning, within?.parent)));
     await adviseOfMirrors(await checkMirrors(config), within?.parent);
 
-    const claimed = new UpdateClaim(`${config.clusterName}-state`, attempt, opts);
-    await begin?.(await claimed.stored);
+    const claimed = new UpdateClaim(`${config.clusterName}-state`, attempt, {
+        ...opts,
+        ...(serial === before?.serial ? {} : refusePlans()),
+    });
+    const claim = await claimed.stored;
+    await begin?.(claim);
 
     const { origin } = after.restore;
     const data = clusterDataMarker(`${config.clusterName}-data`, asked, opts);
     const existingResources = new Set(Object.keys(resources).map(nameInUrn));
     const steps = trackSteps();
-    const transformations = [keepUnchangedSteps(resources), steps.transformation, unmarkUnknownSecrets];
+    const transformations = [
+        keepUnchangedSteps(resources),
+        steps.transformation,
+        unmarkUnknownSecrets,
+        new Watchdog().transformation,
+    ];
     const records = { ...after, exists: before !== undefined, isRestored: asked, existingResources, transformations };
     const platform = await createPlatform(config, records, data);
     const warnings = logStepWarnings(Object.values(resources).map(({ outputs }) => outputs?.["stdout"]));
@@ -189,7 +199,7 @@ async function isWholeUpdate(
     const isWhole = pulumi.runtime.isDryRun() || ((await record.isCurrent) && (await allRan()));
     if (!isWhole) {
         await advise(
-            "some of the cluster's resources failed or were skipped, so the change is not recorded as deployed and stays pending; run pulumi up without --target or --exclude to finish it",
+            "some of the cluster's resources failed or were skipped, so the change is not recorded as deployed and stays pending; unless you are destroying the cluster, run pulumi up without --target or --exclude to finish it",
             component,
         );
     }

@@ -44,6 +44,7 @@ export interface RemoteScriptArgs {
 export class RemoteScript extends remote.Command {
     /** The `stdin` input. It differs from the `stdin` output if Pulumi skipped this resource or only the text changed. */
     private readonly desiredStdin: pulumi.Output<string>;
+    readonly limitSeconds: number;
 
     constructor(name: string, args: RemoteScriptArgs, opts: pulumi.CustomResourceOptions) {
         const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
@@ -74,11 +75,12 @@ export class RemoteScript extends remote.Command {
                     ...(followed.length === 0 ? [] : ["triggers"]),
                 ],
                 deleteBeforeReplace: replacesOnChange || args.surges !== true,
-                // The script has its own timeout. Pulumi's timeout only covers a machine that never responds.
+                // The plugin applies this timeout only to its attempts to connect. See watchdog.ts for the rest.
                 customTimeouts: limits(args.limitSeconds + 60),
             }),
         );
         this.desiredStdin = stdin;
+        this.limitSeconds = args.limitSeconds;
     }
 
     /**
@@ -105,7 +107,7 @@ function stdinOf({ script, values, httpProxy, onDelete }: RemoteScriptArgs): pul
     if (typeof script === "function") {
         return pulumi.output(values).apply(script);
     }
-    const step = throughProxy(httpProxy, { script, values });
+    const step = throughProxy(httpProxy, { script: script.with("clip-errors.sh"), values });
     step.script.check(Object.keys(step.values));
     return pulumi
         .output(step.values)

@@ -3,21 +3,26 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { setTimeout } from "node:timers/promises";
+import { onExit } from "signal-exit";
 import { resolveKnown } from "../../base/resolveOutputs";
 import { throughProxy } from "./httpProxy";
 import { loginValues } from "./login";
 import { commandLine, type RemoteScriptArgs } from "./remoteScript";
 import { Script } from "./script";
+import { silenceReport } from "./stuckSteps";
 
 export const runOnMachine = new Script("components/machine/run-on-machine.sh", "ssh.sh");
 
 /** The exit code of ssh for connection and authentication errors. */
 const sshError = 255;
 const retrySeconds = 5;
-const defaultAttempts = 10;
+/** The default of `dialErrorLimit` in a connection. */
+export const defaultAttempts = 10;
 
 export interface RunOptions {
     readonly signal: AbortSignal;
+    /** When to kill the script. @default never */
+    readonly limitSeconds?: number;
     /** Receives each line of stdout and stderr. */
     readonly onLine?: (line: string) => void;
 }
@@ -29,15 +34,15 @@ export interface RemoteRun extends Pick<RemoteScriptArgs, "connection" | "values
 class ScriptError extends Error {
     constructor(
         message: string,
-        /** Whether SSH failed before the script printed anything. */
-        readonly isConnectionError: boolean,
+        /** `connect` if SSH failed before the script printed anything, and `lost` if it failed or timed out later. */
+        readonly kind: "script" | "connect" | "lost",
     ) {
         super(message);
     }
 }
 
 /** Runs a script on this computer and returns its stdout. Throws with its stderr if it fails. */
-export async function runLocally(text: string, { signal, onLine }: RunOptions): Promise<string> {
+export async function runLocally(text: string, { signal, limitSeconds, onLine }: RunOptions): Promise<string> {
     signal.throwIfAborted();
     // Run bash in its own process group, so that aborting the script also kills ssh. Without --norc, bash reads .bashrc
     // if stdin is a socket.
@@ -59,14 +64,21 @@ export async function runLocally(text: string, { signal, onLine }: RunOptions): 
             // kill() throws if the process group has already exited, which is fine.
         }
     };
-    signal.addEventListener("abort", kill);
+    const timeout = limitSeconds === undefined ? undefined : AbortSignal.timeout(limitSeconds * 1000);
+    [signal, timeout].forEach((each) => each?.addEventListener("abort", kill));
+    const removeExitHandler = onExit(kill);
     child.stdin.on("error", () => undefined).end(text);
     const [code] = (await once(child, "close")) as [number | null];
-    signal.removeEventListener("abort", kill);
+    [signal, timeout].forEach((each) => each?.removeEventListener("abort", kill));
+    removeExitHandler();
     signal.throwIfAborted();
+    if (timeout?.aborted === true) {
+        throw new ScriptError(`timed out after ${String(limitSeconds)} s`, "lost");
+    }
     if (code !== 0) {
         const message = stderr.join("\n").trim() || `exit code ${String(code)}`;
-        throw new ScriptError(message, code === sshError && stdout.length === 0);
+        const sshFailure = stdout.length === 0 ? "connect" : "lost";
+        throw new ScriptError(message, code === sshError ? sshFailure : "script");
     }
     return stdout.join("\n");
 }
@@ -88,15 +100,23 @@ export async function runRemotely(run: RemoteRun, options: RunOptions): Promise<
         REMOTE_COMMAND: commandLine("create", run.limitSeconds),
         REMOTE_INPUT: script.pack(known.values),
     });
+    const login = known.login["LOGIN"] ?? "";
+    // The script times out on the machine, unless the machine hangs while its sshd still answers.
+    const limit = run.limitSeconds === 0 ? {} : { limitSeconds: run.limitSeconds + 60 };
     for (let attempt = 1; ; attempt += 1) {
         try {
-            return await runLocally(text, options);
+            return await runLocally(text, { ...limit, ...options });
         } catch (error) {
-            if (!(error instanceof ScriptError && error.isConnectionError)) {
+            if (!(error instanceof ScriptError) || error.kind === "script") {
                 throw error;
             }
+            if (error.kind === "lost") {
+                const { NODE: node } = known.values;
+                const seen = `the connection to ${login} was lost: ${error.message}`;
+                throw new Error(silenceReport(typeof node === "string" ? node : login, seen), { cause: error });
+            }
             if (attempt >= known.attempts) {
-                throw new Error(`SSH to ${known.login["LOGIN"] ?? ""} failed: ${error.message}`, { cause: error });
+                throw new Error(`SSH to ${login} failed: ${error.message}`, { cause: error });
             }
             // Randomize the delay, so that logins that sshd throttled together do not all retry at once.
             await setTimeout(retrySeconds * (500 + 1000 * Math.random()), undefined, { signal: options.signal });

@@ -9,6 +9,7 @@ import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
+import { onExit } from "signal-exit";
 import { withoutDependencies } from "../../base/withoutDependencies";
 import { quote } from "./script";
 
@@ -87,7 +88,7 @@ export class StepServer {
         const text = `cat >/dev/null\nexec ${[process.execPath, "-e", client, socket].map(quote).join(" ")} "$1"\n`;
         writeFileSync(launcher, text, { mode: 0o600 });
         const close = (): void => {
-            process.off("exit", close);
+            removeExitHandler();
             server.close();
             rmSync(folder, { recursive: true, force: true });
             try {
@@ -100,7 +101,8 @@ export class StepServer {
                 // The launcher file is already gone.
             }
         };
-        process.on("exit", close);
+        // After Ctrl-C, the language host ends the program with a signal, and Node then emits no `exit` event.
+        const removeExitHandler = onExit(close);
         return close;
     }
 
@@ -115,10 +117,18 @@ export class StepServer {
             const result = this.handlers.get(name)?.(stop) ?? Promise.reject(new Error(`unknown step ${name}`));
             result.then(
                 (stdout) => connection.end(`0${stdout}`),
-                (error: unknown) => connection.end(`1${error instanceof Error ? error.message : String(error)}`),
+                (error: unknown) =>
+                    connection.end(`1${clipLines(error instanceof Error ? error.message : String(error))}`),
             );
         });
     }
+}
+
+/** The command plugin hangs on a line of 64 KiB. The end of a line is kept too, because it often has the cause. */
+function clipLines(text: string): string {
+    const clip = (line: string): string =>
+        line.length > 8000 ? `${line.slice(0, 4000)} [...] ${line.slice(-4000)}` : line;
+    return text.split("\n").map(clip).join("\n");
 }
 
 /**

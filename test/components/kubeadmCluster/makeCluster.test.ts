@@ -26,6 +26,15 @@ describe("a change of a running cluster", () => {
     const cases = steps.flatMap((name) => [[name, false] as const, [name, true] as const]);
 
     for (const [step, fails] of [...cases, ["stack-state-revision", false] as const]) {
+        it("refuses an SSH_AUTH_SOCK at which no agent listens", async () => {
+            const { SSH_AUTH_SOCK = "" } = process.env;
+            process.env["SSH_AUTH_SOCK"] = __filename;
+
+            await stack
+                .refuses({}, /SSH_AUTH_SOCK: .*makeCluster.*unset/)
+                .finally(() => Object.assign(process.env, { SSH_AUTH_SOCK }));
+        });
+
         it(`stays out of the facts while ${step} ${fails ? "fails" : "is skipped"}`, async () => {
             const { facts } = stack.state.outputs;
 

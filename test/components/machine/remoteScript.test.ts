@@ -58,7 +58,10 @@ describe("RemoteScript", () => {
         new RemoteScript("step", args(), {});
 
         const step = await engine.resource("step");
-        assert.equal(step.inputs.stdin, `# intent ${script.intent(values)}\n${script.render(values)}`);
+        assert.equal(
+            step.inputs.stdin,
+            `# intent ${script.intent(values)}\n${script.with("clip-errors.sh").render(values)}`,
+        );
         assert.equal(step.isSecret("stdin"), true);
     });
 
@@ -68,7 +71,9 @@ describe("RemoteScript", () => {
         new RemoteScript("step", args({ values: { ...values, KUBECONFIG_TEXT: kubeconfig } }), {});
 
         const { stdin } = (await engine.resource("step")).inputs;
-        assert.ok(String(stdin).endsWith(script.render({ ...values, KUBECONFIG_TEXT: "a secret" })));
+        assert.ok(
+            String(stdin).endsWith(script.with("clip-errors.sh").render({ ...values, KUBECONFIG_TEXT: "a secret" })),
+        );
     });
 
     it("passes the pinned host key on", async () => {

@@ -83,7 +83,12 @@ describe("runRemotely", () => {
     for (const [title, body, attempts, message] of [
         ["gives up at dialErrorLimit", "echo refused >&2; exit 255", 3, "SSH to admin@node.invalid failed: refused"],
         ["does not repeat a script that failed", "echo report >&2; exit 97", 1, "report"],
-        ["does not repeat a script that lost its connection", "echo phase; echo lost >&2; exit 255", 1, "lost"],
+        [
+            "does not repeat a script that lost its connection",
+            "echo phase; echo lost >&2; exit 255",
+            1,
+            /^FAILED {2}worker-1, .*\n.*was lost: lost/,
+        ],
     ] as const) {
         it(title, async () => {
             mock.method(timers, "setTimeout", () => Promise.resolve());

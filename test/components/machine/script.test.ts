@@ -125,6 +125,7 @@ describe("the scripts of the program", () => {
         const used = new Set([
             "prelude.sh",
             "http-proxy.sh",
+            "clip-errors.sh",
             "etcd-snapshot.sh",
             "refuse-if-replaced.sh",
             ...Object.values(optionalParts).flat(),

@@ -8,8 +8,8 @@ import { engineEnvironment } from "./engineEnvironment";
 
 /** A temporary Pulumi project for Node.js, with the stack `dev` and stand-ins for `plugins`. */
 export class NodeProject {
-    private readonly folder = mkdtempSync(join(tmpdir(), "node-project-"));
-    private readonly env: NodeJS.ProcessEnv;
+    readonly folder = mkdtempSync(join(tmpdir(), "node-project-"));
+    readonly env: NodeJS.ProcessEnv;
 
     constructor(runtime: string | object, plugins: readonly string[] = []) {
         this.env = { ...process.env, ...engineEnvironment(this.folder, plugins) };
