@@ -5,11 +5,14 @@ import { execa } from "execa";
 import { packageRoot } from "../base/packageRoot";
 import { openStack } from "../cli/setup/openStack";
 import { runScript } from "../cli/setup/script";
-import { usesBuiltInBackend } from "../cli/stack/backend";
+import { isSelfManaged, userBackend, usesBuiltInBackend } from "../cli/stack/backend";
 import { ReportedError } from "../cli/stack/command";
+import { recordExampleStack, sharedBackend } from "../cli/stack/exampleStacks";
 import { readIfPresent, replaceFile } from "../cli/stack/files";
 import { pulumiOutput, runPulumi, setProgramEnvironment } from "../cli/stack/pulumi";
-import { locateStack, type Stack } from "../cli/stack/stack";
+import { putOnPath } from "../cli/stack/pulumiHome";
+import { secretsProviderFlags } from "../cli/stack/settings";
+import { locateStack, makeStackFolder, projectSetting, type Stack } from "../cli/stack/stack";
 import { projectName } from "../config/projectName";
 import { messageOf } from "../config/values/readers";
 
@@ -37,16 +40,19 @@ async function main(action: string): Promise<void> {
         );
     }
     const cluster = await locateStack({});
-    if (!usesBuiltInBackend(cluster)) {
-        throw new Error("npm run app does not support a custom Pulumi backend; follow examples/app/README.md");
-    }
     setProgramEnvironment();
     await openStack(cluster);
+    Object.assign(process.env, sharedBackend(cluster));
+    const organization = await organizationOf(cluster);
     const name = `${cluster.name}-app`;
-    const app: Stack = { ...cluster, name, qualifiedName: name, project, isProgram: false };
-    const reference = `organization/${projectName}/${cluster.name}`;
+    const stackOf = (folder: string): Stack => {
+        const stack = { ...cluster, name, project: folder, isProgram: false };
+        return { ...stack, qualifiedName: `${organization}/${projectSetting(stack, "name") ?? ""}/${name}` };
+    };
+    const [app, access] = [stackOf(project), stackOf(join(project, "access"))];
+    const reference = `${organization}/${projectName}/${cluster.name}`;
     if (action === "destroy") {
-        await install();
+        await install(cluster);
         await run("destroy", app, "app.yaml", reference);
         return;
     }
@@ -56,12 +62,25 @@ async function main(action: string): Promise<void> {
     if (!hasEntry) {
         reportMissingEntry(cluster, outputs);
     }
-    await install();
-    if (hasEntry) {
-        await run("up", { ...app, project: join(project, "access") }, accessSettings, reference);
+    await install(cluster);
+    if (!usesBuiltInBackend(cluster)) {
+        makeStackFolder(cluster);
+        [app, access].forEach((stack) => {
+            recordExampleStack(cluster, stack);
+        });
     }
-    await run("up", app, "app.yaml", hasEntry ? `organization/pulumi-kubeadm-access/${name}` : reference);
+    if (hasEntry) {
+        await run("up", access, accessSettings, reference);
+    }
+    await run("up", app, "app.yaml", hasEntry ? access.qualifiedName : reference);
     console.log(`Open ${(await pulumiOutput(app, ["stack", "output", "url"])).trim()}`);
+}
+
+async function organizationOf(cluster: Stack): Promise<string> {
+    if (usesBuiltInBackend(cluster) || isSelfManaged(userBackend(cluster))) {
+        return "organization";
+    }
+    return (await pulumiOutput(cluster, ["stack", "--show-name", "--fully-qualify-stack-names"])).split("/")[0] ?? "";
 }
 
 /** Updates or destroys a stack that reads the outputs of the stack `source`. */
@@ -91,12 +110,15 @@ function requireAddons(cluster: Stack, { apps = {} }: Outputs): void {
     }
 }
 
-async function install(): Promise<void> {
+async function install(cluster: Stack): Promise<void> {
     if (!existsSync(join(project, "node_modules", ".package-lock.json"))) {
         await execa("npm", ["ci", "--ignore-scripts", "--no-audit", "--no-fund"], { cwd: project, stdio: "inherit" });
     }
     if (process.env["PULUMI_KUBEADM_SOURCE"] === "offline") {
-        await runScript({ path: "offline/build-kubernetes-provider.sh" });
+        const provider = await runScript({ path: "offline/build-kubernetes-provider.sh" });
+        if (!usesBuiltInBackend(cluster)) {
+            putOnPath(provider);
+        }
     }
 }
 
@@ -106,7 +128,8 @@ async function selectStack(app: Stack, settings: string): Promise<string> {
     // reuse the file, because its `encryptionsalt` works only with this cluster's passphrase.
     const [created, file] = [join(app.project, `Pulumi.${app.name}.yaml`), join(app.folder, settings)];
     rmSync(created, { force: true });
-    await pulumiOutput(app, ["stack", "select", "--create"]);
+    // `app.file` is the cluster's stack file, so the app gets the same secrets provider.
+    await pulumiOutput(app, ["stack", "select", "--create", ...secretsProviderFlags(app)]);
     replaceFile(file, readIfPresent(file) || readIfPresent(created));
     rmSync(created, { force: true });
     return file;

@@ -26,12 +26,13 @@ export async function previewStack(
     flags: readonly string[] = [],
     more: Readonly<Record<string, string>> = {},
 ): Promise<Preview> {
+    const policies = await policyFlags(stack, flags);
     // The preview's JSON omits policy violations, so they are read from --event-log, which needs PULUMI_DEBUG_COMMANDS.
     const events = hasPolicies(stack) ? ["--event-log", "/dev/stdout", "--color", "never"] : [];
     const env = { ...reviewEnvironment, ...more, ...(events.length === 0 ? {} : { PULUMI_DEBUG_COMMANDS: "true" }) };
     // The plan contains plaintext secrets, so it is read from Pulumi's stdout and never written to disk.
     const preview = ["preview", ...flags, "--json", ...events, "--show-secrets", "--save-plan", "/dev/stdout"];
-    const args = pulumiArguments(stack, [...preview, ...(await policyFlags(stack, flags))]);
+    const args = pulumiArguments(stack, [...preview, ...policies]);
     // Pulumi writes the plan to /dev/stdout. Linux cannot open that path if stdout is a socket, as it is under Node.js,
     // so `| cat` provides a real pipe. The pipe hides Pulumi's exit code, but the errors are in the JSON output.
     const { stdout } = await capture("sh", ["-c", 'pulumi "$@" | cat', "sh", ...args], { env, showsErrors: true });

@@ -9,6 +9,8 @@ import { useToolchain } from "./toolchain";
 export interface OpenOptions {
     /** Whether to create the stack if it does not exist in the user's Pulumi backend. */
     readonly creates?: boolean;
+    /** The flags of `pulumi stack init`. */
+    readonly initFlags?: readonly string[];
     /**
      * Opens the stack even if its Pulumi state is missing while files from an earlier deployment, such as a kubeconfig,
      * remain.
@@ -33,5 +35,5 @@ export async function openStack(stack: Stack, options: OpenOptions = {}): Promis
     // user can run `pulumi stack import`.
     await useToolchain(await chooseSource(readSummary(stack, "")));
     useBackend(stack);
-    await ensureStack(stack, options.creates === true ? "create" : "find");
+    await ensureStack(stack, options.creates === true ? "create" : "find", options.initFlags);
 }

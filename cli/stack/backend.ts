@@ -5,7 +5,10 @@ import { dirname, join } from "node:path";
 import { projectName } from "../../config/projectName";
 import { cacheFolder, makePrivateFolder, readIfPresent, replaceFile, variable } from "./files";
 import { disableCommandLogs, linkBuiltPlugins, putBuiltPluginsOnPath } from "./pulumiHome";
-import type { Stack } from "./stack";
+import { stackSetting } from "./settings";
+import { projectSetting, type Stack } from "./stack";
+import { parseState } from "./state";
+import { summarize } from "./summary";
 
 /** The folder of the built-in backend: a Pulumi file backend that is used if the user has not selected a backend. */
 export function builtInBackend({ folder }: Stack): string {
@@ -29,6 +32,12 @@ export function userBackend(stack: Stack): string | undefined {
     if (url !== undefined) {
         return stack.isProgram && url.split("?")[0] === `file://${builtInBackend(stack)}` ? undefined : url;
     }
+    const [ofProject, ofLogin] = [projectSetting(stack, "backend", "url"), loginBackend(stack)];
+    // Releases up to 0.2.0 ignored `backend.url` without a login, and the stacks that they created stay where they are.
+    return ofLogin === undefined && checkpointFile(stack) !== undefined ? undefined : (ofProject ?? ofLogin);
+}
+
+function loginBackend(stack: Stack): string | undefined {
     const logins = readIfPresent(join(variable("PULUMI_HOME") ?? join(homedir(), ".pulumi"), "credentials.json"));
     if (logins.includes('"$pulumiSecureStore"')) {
         return "the backend selected by pulumi login";
@@ -75,6 +84,27 @@ export function hasOwnPassphrase(): boolean {
     return "PULUMI_CONFIG_PASSPHRASE" in process.env || variable("PULUMI_CONFIG_PASSPHRASE_FILE") !== undefined;
 }
 
+/** Whether a backend is a folder, a bucket or a database, and so has no key of its own for secrets. */
+export function isSelfManaged(backend = ""): boolean {
+    return /^(file|s3|gs|azblob|postgres):\/\//.test(backend);
+}
+
+/**
+ * Whether the stack is in the user's backend, but has its passphrase in `.state/STACK`. Only a cluster on this computer
+ * may, because nobody else needs to open its stack.
+ */
+export function usesTrialPassphrase(stack: Stack): boolean {
+    const file = join(stack.folder, "passphrase");
+    return (
+        isSelfManaged(userBackend(stack)) &&
+        !("PULUMI_CONFIG_PASSPHRASE" in process.env) &&
+        (variable("PULUMI_CONFIG_PASSPHRASE_FILE") ?? file) === file &&
+        summarize(readIfPresent(stack.file), parseState("")).platform === "local" &&
+        stackSetting(stack, "secretsprovider") === undefined &&
+        (existsSync(file) || stackSetting(stack, "encryptionsalt") === undefined)
+    );
+}
+
 /** Points Pulumi at the stack's backend. If the user has not selected one, creates a file backend in `.state/STACK`. */
 export function useBackend(stack: Stack): void {
     const problem = backendProblem(stack);
@@ -83,7 +113,15 @@ export function useBackend(stack: Stack): void {
     }
     if (!usesBuiltInBackend(stack)) {
         putBuiltPluginsOnPath();
+        if (existsSync(join(stack.folder, "passphrase")) && usesTrialPassphrase(stack)) {
+            useGeneratedPassphrase(stack);
+        }
         return;
+    }
+    if (variable("PULUMI_BACKEND_URL") === undefined && projectSetting(stack, "backend", "url") !== undefined) {
+        console.error(
+            `warning: the state of stack ${stack.name} is in ${builtInBackend(stack)}, not at the backend.url of Pulumi.yaml; to move it, see docs/tasks/state.md`,
+        );
     }
     [stack.folder, builtInBackend(stack)].forEach(makePrivateFolder);
     const home = join(cacheFolder(), "pulumi-home");
@@ -94,8 +132,14 @@ export function useBackend(stack: Stack): void {
     disableCommandLogs(home);
     linkBuiltPlugins(home);
     if (!hasOwnPassphrase()) {
-        process.env["PULUMI_CONFIG_PASSPHRASE_FILE"] = ensurePassphrase(stack);
+        useGeneratedPassphrase(stack);
     }
+}
+
+/** Points Pulumi at the passphrase in `.state/STACK`, which is generated if it is missing. */
+export function useGeneratedPassphrase(stack: Stack): void {
+    makePrivateFolder(stack.folder);
+    process.env["PULUMI_CONFIG_PASSPHRASE_FILE"] = ensurePassphrase(stack);
 }
 
 /**

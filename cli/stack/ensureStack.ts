@@ -1,10 +1,19 @@
 import { copyFileSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { nearest } from "../../base/names";
-import { checkpointFile, lastArchive, userBackend, usesBuiltInBackend } from "./backend";
+import { maskCredentials, nearest } from "../../base/names";
+import {
+    builtInBackend,
+    checkpointFile,
+    lastArchive,
+    useGeneratedPassphrase,
+    userBackend,
+    usesBuiltInBackend,
+    usesTrialPassphrase,
+} from "./backend";
 import { readIfPresent, replaceFile } from "./files";
 import { capture } from "./process";
-import { workingStackFile } from "./pulumi";
+import { configFlags, pulumiOutput, workingStackFile } from "./pulumi";
+import { hasUnreadEnvironment, rememberMergedConfig, secretsProviderFlags } from "./settings";
 import { type Stack, stackNames } from "./stack";
 
 const saltLine = /^\uFEFF?encryptionsalt.*\n?/gm;
@@ -43,20 +52,70 @@ export async function hasStack(stack: Stack): Promise<boolean> {
 /**
  * Makes sure that the Pulumi stack exists. In the default backend (`.state/`), a missing stack is always created. In
  * other backends it is created only in mode `create`, since the user may have selected the wrong organization.
+ * `initFlags` are passed to `pulumi stack init`.
  */
-export async function ensureStack(stack: Stack, mode: "create" | "find"): Promise<void> {
-    const { name, qualifiedName, project } = stack;
+export async function ensureStack(
+    stack: Stack,
+    mode: "create" | "find",
+    initFlags: readonly string[] = [],
+): Promise<void> {
+    const { name, qualifiedName } = stack;
     requireStackFile(stack);
+    const exists = await hasStack(stack);
+    if (exists && initFlags.length > 0) {
+        throw new Error(
+            `stack ${name} exists already, so ${initFlags[0]?.split("=")[0] ?? ""} has no effect; to encrypt its secrets differently, use npm run pulumi -- stack change-secrets-provider`,
+        );
+    }
+    const flags = [...secretsProviderFlags(stack), ...initFlags];
     if (usesBuiltInBackend(stack)) {
-        await ensureBuiltInStack(stack);
-    } else if (mode === "create") {
-        throwIfNotCreated(stack, await failureOf(project, "stack", "select", "--create", qualifiedName));
-        rmSync(lastArchive(stack), { force: true });
-    } else if (!(await hasStack(stack))) {
+        if (!namesKeyService(flags)) {
+            await ensureBuiltInStack(stack, initFlags);
+        } else if (!exists) {
+            await createStack(stack, flags);
+        }
+        const given = withoutSalt(readIfPresent(stack.file)).replace(/(?<=[^\n])$/, "\n");
+        replaceFile(workingStackFile(stack), given + readIfPresent(join(stack.folder, "encryption")));
+        return;
+    }
+    if (!exists && mode === "find") {
         throw new Error(
             `there is no stack ${qualifiedName} in ${userBackend(stack) ?? ""}; npm start creates it, and npm run pulumi -- stack init creates an empty one. If the stack belongs to an organization, use PULUMI_STACK=ORGANIZATION/${name}`,
         );
     }
+    if (!exists) {
+        await createStack(stack, flags);
+    }
+    if (mode === "create") {
+        rmSync(lastArchive(stack), { force: true });
+    }
+}
+
+/** Reads the config values that the stack imports from Pulumi ESC, if any. The stack must exist. */
+export async function readEnvironment(stack: Stack): Promise<void> {
+    if (hasUnreadEnvironment(stack)) {
+        rememberMergedConfig(stack, await pulumiOutput(stack, ["config", "--json", "--open", ...configFlags(stack)]));
+    }
+}
+
+function namesKeyService(flags: readonly string[]): boolean {
+    return /--secrets-provider[= ]\w+:\/\//.test(flags.join(" "));
+}
+
+/** Creates the stack in the project's folder, so Pulumi writes its encryption settings to the stack file. */
+async function createStack(stack: Stack, flags: readonly string[]): Promise<void> {
+    announceCreation(stack);
+    if (!namesKeyService(flags) && usesTrialPassphrase(stack)) {
+        useGeneratedPassphrase(stack);
+        console.error(`its secrets are encrypted with the passphrase in ${join(stack.folder, "passphrase")}`);
+    }
+    throwIfNotCreated(stack, await failureOf(stack.project, "stack", "init", stack.qualifiedName, ...flags));
+}
+
+function announceCreation(stack: Stack): void {
+    // A database's URL may have a password in its query too.
+    const backend = maskCredentials(userBackend(stack) ?? builtInBackend(stack)).replace(/\?.*/, "");
+    console.error(`creating stack ${stack.qualifiedName} in ${backend}`);
 }
 
 /** Removes Pulumi's `encryptionsalt` line from the text of a stack file. */
@@ -64,8 +123,8 @@ export function withoutSalt(text: string): string {
     return text.replaceAll(saltLine, "");
 }
 
-async function ensureBuiltInStack(stack: Stack): Promise<void> {
-    const { name, folder, project, file } = stack;
+async function ensureBuiltInStack(stack: Stack, flags: readonly string[]): Promise<void> {
+    const { name, folder, project } = stack;
     const saltFile = join(folder, "encryption");
     const exists = checkpointFile(stack) !== undefined;
     if (readIfPresent(saltFile) === "" || !exists) {
@@ -77,19 +136,18 @@ async function ensureBuiltInStack(stack: Stack): Promise<void> {
                 `${saltFile} is missing, and the state of stack ${name} cannot be read without it; restore this file from a backup. ${adoptionAdvice(stack)}`,
             );
         }
-        await initStack(stack, readIfPresent(saltFile));
+        announceCreation(stack);
+        await initStack(stack, readIfPresent(saltFile), flags);
         replaceFile(saltFile, readIfPresent(workingStackFile(stack)).match(saltLine)?.join("") ?? "");
         rmSync(lastArchive(stack), { force: true });
     }
-    const given = withoutSalt(readIfPresent(file)).replace(/(?<=[^\n])$/, "\n");
-    replaceFile(workingStackFile(stack), given + readIfPresent(saltFile));
 }
 
 /** Runs `pulumi stack init`. Reuses the previous encryption salt, so that encrypted config values stay readable. */
-async function initStack(stack: Stack, salt: string): Promise<void> {
+async function initStack(stack: Stack, salt: string, flags: readonly string[]): Promise<void> {
     const initWith = (text: string): Promise<string | undefined> => {
         replaceFile(workingStackFile(stack), text);
-        return failureOf(stack.folder, "stack", "init", stack.name);
+        return failureOf(stack.folder, "stack", "init", stack.name, ...flags);
     };
     // Secrets in the config may be left from a destroyed stack, so try that stack's archived encryption salt.
     const archived = salt === "" ? readIfPresent(join(lastArchive(stack), "encryption")) : "";

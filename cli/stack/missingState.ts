@@ -3,13 +3,14 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { backendProblem, builtInBackend, checkpointFile, lastArchive, usesBuiltInBackend } from "./backend";
 import { readIfPresent } from "./files";
+import { stackText } from "./settings";
 import type { Stack } from "./stack";
 import { parseState } from "./state";
 import { type StackSummary, summarize } from "./summary";
 
 /** Summarizes Pulumi.STACK.yaml and the Pulumi state (by default from `.state/STACK`), without running Pulumi. */
 export function readSummary(stack: Stack, state: string = readCheckpoint(stack)): StackSummary {
-    return summarize(existsSync(stack.file) ? readIfPresent(stack.file) : undefined, parseState(state));
+    return summarize(existsSync(stack.file) ? stackText(stack) : undefined, parseState(state));
 }
 
 function readCheckpoint(stack: Stack): string {

@@ -61,6 +61,13 @@ export async function locateStack(options: StackOptions): Promise<Stack> {
     return { name, qualifiedName, project, file, folder, isProgram, cluster: options.cluster };
 }
 
+/** A text in Pulumi.yaml, such as that of `backend.url`; undefined if it is missing or empty. */
+export function projectSetting({ project }: Stack, ...path: readonly string[]): string | undefined {
+    const text = projectFiles.map((name) => readIfPresent(join(project, name))).find((each) => each !== "") ?? "";
+    const value = parseDocument(text).getIn(path);
+    return typeof value === "string" && value !== "" ? value : undefined;
+}
+
 function findProjectFile(folder: string): string | undefined {
     const found = projectFiles.map((name) => join(folder, name)).find((file) => existsSync(file));
     return found ?? (folder === dirname(folder) ? undefined : findProjectFile(dirname(folder)));

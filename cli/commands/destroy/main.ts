@@ -1,13 +1,15 @@
-import { existsSync } from "node:fs";
+import { existsSync, rmSync, statSync } from "node:fs";
+import { join } from "node:path";
 import { ensureDocker, isDockerRunning, stopOwnDocker } from "../../setup/docker";
 import { announceSource, chooseSource } from "../../setup/source";
 import type { SourceOptions } from "../../setup/sourceOptions";
 import { useToolchain } from "../../setup/toolchain";
-import { useBackend, usesBuiltInBackend } from "../../stack/backend";
+import { useBackend, usesBuiltInBackend, usesTrialPassphrase } from "../../stack/backend";
 import { isConfirmed, shouldAsk } from "../../stack/confirm";
 import { docker, dockerObjects } from "../../stack/dockerObjects";
-import { ensureStack, hasStack } from "../../stack/ensureStack";
-import { cacheFolder } from "../../stack/files";
+import { ensureStack, hasStack, withoutSalt } from "../../stack/ensureStack";
+import { removeExampleStacks } from "../../stack/exampleStacks";
+import { cacheFolder, readIfPresent, replaceFile } from "../../stack/files";
 import { readSummary, refuseMissingState } from "../../stack/missingState";
 import { pulumiOutput, runPulumi } from "../../stack/pulumi";
 import { recoverFromKill } from "../../stack/recover";
@@ -135,10 +137,16 @@ async function destroyResources(stack: Stack, summary: StackSummary, { yes }: De
         saveState(stack, await pulumiOutput(stack, ["stack", "export"]));
     }
     await runPulumi(stack, ["destroy", "--yes", "--skip-preview"]);
+    await removeExampleStacks(stack);
     if (isArchived && summary.secretsProvider === "service") {
         console.log(keptInPulumiCloud);
     } else {
         await runPulumi(stack, ["stack", "rm", "--yes", "--preserve-config"]);
+    }
+    if (!isArchived && usesTrialPassphrase(stack)) {
+        // The salt goes first: without its passphrase, it would block the next stack.
+        replaceFile(stack.file, withoutSalt(readIfPresent(stack.file)), statSync(stack.file).mode);
+        rmSync(join(stack.folder, "passphrase"), { force: true });
     }
 }
 

@@ -22,6 +22,10 @@ export async function pulumi(stack: Stack, args: readonly string[]): Promise<num
     const hasPassphrase = hasOwnPassphrase() || readIfPresent(join(stack.folder, "passphrase")) !== "";
     await openStack(stack, {
         creates: isInit === true || isImport === true || (command === "config" && subcommand.startsWith("set")),
+        initFlags:
+            isInit === true
+                ? args.slice(2).filter((word) => ![stack.qualifiedName, "--non-interactive"].includes(word))
+                : [],
         acceptsLostState: isInit === true || (isImport === true && hasPassphrase),
     });
     if (runsProgram(command)) {

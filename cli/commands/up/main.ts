@@ -7,11 +7,12 @@ import type { SourceOptions } from "../../setup/sourceOptions";
 import { useToolchain } from "../../setup/toolchain";
 import { useBackend, usesBuiltInBackend } from "../../stack/backend";
 import { shouldAsk } from "../../stack/confirm";
-import { ensureStack, hasStack, requireStackFile } from "../../stack/ensureStack";
+import { ensureStack, hasStack, readEnvironment, requireStackFile } from "../../stack/ensureStack";
 import { readSummary, refuseMissingState } from "../../stack/missingState";
 import { hasPolicies, policyFlags } from "../../stack/policies";
 import { pulumiOutput, runPulumi } from "../../stack/pulumi";
 import { recoverFromKill } from "../../stack/recover";
+import { hasUnreadEnvironment } from "../../stack/settings";
 import { requireProgram, type Stack } from "../../stack/stack";
 import type { StackSummary } from "../../stack/summary";
 import { confirmUpdate, readReviewed, requireReviewedUpdate } from "./approval";
@@ -73,8 +74,22 @@ async function prepare(
     options: UpOptions,
     hasYesFlag: boolean,
 ): Promise<{ summary: StackSummary; isFirstRun: boolean }> {
-    let summary = readSummary(stack);
     refuseMissingState(stack);
+    const open = async (known: StackSummary, isNew: boolean): Promise<void> => {
+        if (isNew && !isAdopted(known)) {
+            await confirmNewStack(stack, shouldAsk(known, hasYesFlag));
+        }
+        await ensureStack(stack, options.reviewed === undefined ? "create" : "find");
+    };
+    // An ESC environment may set the platform, which decides what to install. Only an existing stack can read it.
+    if (hasUnreadEnvironment(stack) && !usesBuiltInBackend(stack)) {
+        const ofFile = readSummary(stack);
+        await useToolchain(await chooseSource(ofFile, options.source));
+        useBackend(stack);
+        await open(ofFile, !(await hasStack(stack)));
+        await readEnvironment(stack);
+    }
+    let summary = readSummary(stack);
     const source = await chooseSource(summary, options.source);
     const plan = await planWork(source, summary);
     await checkBeforeUp(stack, summary, source, plan);
@@ -93,9 +108,6 @@ async function prepare(
         await preparePlatform(source, summary);
         return isNew;
     });
-    if (isNewInUserBackend && !isAdopted(summary)) {
-        await confirmNewStack(stack, shouldAsk(summary, hasYesFlag));
-    }
-    await ensureStack(stack, options.reviewed === undefined ? "create" : "find");
+    await open(summary, isNewInUserBackend);
     return { summary, isFirstRun };
 }

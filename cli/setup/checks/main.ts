@@ -1,9 +1,7 @@
-import { join } from "node:path";
-import { parseDocument } from "yaml";
 import { projectNameProblems } from "../../../config/projectName";
 import { backendProblem, checkpointFile, usesBuiltInBackend } from "../../stack/backend";
 import { cacheFolder, readIfPresent } from "../../stack/files";
-import type { Stack } from "../../stack/stack";
+import { projectSetting, type Stack } from "../../stack/stack";
 import type { StackSummary } from "../../stack/summary";
 import { costOf } from "../costs";
 import { dockerProblems } from "../docker";
@@ -45,8 +43,7 @@ export async function checkBeforeUp(stack: Stack, summary: StackSummary, source:
 }
 
 function projectProblems(stack: Stack): string[] {
-    const settings = ["Pulumi.yaml", "Pulumi.yml"].map((name) => readIfPresent(join(stack.project, name)));
-    const name = String(parseDocument(settings.find((text) => text !== "") ?? "").get("name"));
+    const name = String(projectSetting(stack, "name"));
     const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
     return [backendProblem(stack), passphraseProblem(stack, isTerminal), ...projectNameProblems(name)].filter(
         (problem) => problem !== undefined,

@@ -1,7 +1,7 @@
 import { accessSync, constants } from "node:fs";
-import { parseDocument } from "yaml";
-import { userBackend } from "../../stack/backend";
-import { readIfPresent, variable } from "../../stack/files";
+import { isSelfManaged, userBackend, usesTrialPassphrase } from "../../stack/backend";
+import { variable } from "../../stack/files";
+import { stackSetting } from "../../stack/settings";
 import type { Stack } from "../../stack/stack";
 
 /**
@@ -17,11 +17,14 @@ export function passphraseProblem(stack: Stack, isTerminal: boolean): string | u
         return isReadable(file) ? undefined : `PULUMI_CONFIG_PASSPHRASE_FILE points to ${file}, which cannot be read`;
     }
     const backend = userBackend(stack);
-    const settings = parseDocument(readIfPresent(stack.file));
-    if (backend === undefined || String(settings.get("secretsprovider")).includes("://")) {
+    const provider = String(stackSetting(stack, "secretsprovider"));
+    if (backend === undefined || provider.includes("://") || usesTrialPassphrase(stack)) {
         return undefined;
     }
-    const isMissing = settings.has("encryptionsalt") ? !isTerminal : /^(file|s3|gs|azblob|postgres):\/\//.test(backend);
+    const isMissing =
+        stackSetting(stack, "encryptionsalt") === undefined
+            ? isSelfManaged(backend) || provider === "passphrase"
+            : !isTerminal;
     return isMissing
         ? "the stack's secrets require a passphrase; set PULUMI_CONFIG_PASSPHRASE_FILE or PULUMI_CONFIG_PASSPHRASE"
         : undefined;

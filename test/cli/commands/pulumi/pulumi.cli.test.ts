@@ -46,7 +46,7 @@ describe("a stack that is missing from the user's backend", () => {
     making.forEach(({ command, then }) => {
         it(`is created by ${command}, which writes to it`, () => {
             assert.equal(folder.bash(`pulumi-kubeadm pulumi ${command}`, theirs).status, 0);
-            assert.deepEqual(calls(), ["stack select --create dev", ...then]);
+            assert.deepEqual(calls(), ["--non-interactive stack select dev", "stack init dev", ...then]);
         });
     });
 

@@ -44,7 +44,10 @@ describe("npm start", () => {
     });
 
     it("reports all problems at once, before anything is changed", () => {
-        folder.write("Pulumi.dev.yaml", "config:\n  controlPlaneNodes: 2\n  workerNode: 1\n");
+        folder.write(
+            "Pulumi.dev.yaml",
+            "secretsprovider: passphrase\nconfig:\n  controlPlaneNodes: 2\n  workerNode: 1\n",
+        );
         folder.stub("docker", docker.replace("Debian GNU/Linux 13", "Docker Desktop"));
 
         const run = start({ PULUMI_BACKEND_URL: "s3://states" });

@@ -20,7 +20,10 @@ describe("the checks before an update", () => {
     });
 
     it("report all problems at once", async () => {
-        sandbox.write("Pulumi.dev.yaml", "config:\n  controlPlaneNodes: 2\n  workerNode: 1\n");
+        sandbox.write(
+            "Pulumi.dev.yaml",
+            "secretsprovider: passphrase\nconfig:\n  controlPlaneNodes: 2\n  workerNode: 1\n",
+        );
         sandbox.stub("docker", docker.replace("Debian GNU/Linux 13", "Docker Desktop"));
         process.env["PULUMI_BACKEND_URL"] = "s3://states";
 
@@ -102,7 +105,14 @@ describe("the checks before an update", () => {
         { title: "Pulumi Cloud needs none", env: cloud },
         { title: "a key service needs none", env: bucket, file: "secretsprovider: awskms://a" },
         { title: "an empty one counts", env: { ...bucket, PULUMI_CONFIG_PASSPHRASE: "" } },
-        { title: "a bucket needs one", env: bucket, expected: required },
+        { title: "a bucket needs one", env: bucket, config: "platform: aws", expected: required },
+        { title: "a new local cluster gets a generated one", env: bucket },
+        {
+            title: "a local cluster with a salt needs one",
+            env: bucket,
+            file: "encryptionsalt: v1:a",
+            expected: required,
+        },
         { title: "a stack with a salt needs one", env: cloud, file: "encryptionsalt: v1:a", expected: required },
         { title: "Pulumi prompts on a terminal", env: bucket, file: "encryptionsalt: v1:a", isTerminal: true },
         {
@@ -111,9 +121,9 @@ describe("the checks before an update", () => {
             expected: /^PULUMI_CONFIG_PASSPHRASE_FILE points to \/nowhere, which cannot be read$/,
         },
     ];
-    for (const { title, env, file = "", isTerminal = false, expected = /^$/ } of passphrases) {
+    for (const { title, env, config = "", file = "", isTerminal = false, expected = /^$/ } of passphrases) {
         it(`ask for a passphrase before Pulumi does: ${title}`, () => {
-            sandbox.write("Pulumi.dev.yaml", `config: {}\n${file}\n`);
+            sandbox.write("Pulumi.dev.yaml", `config: {${config}}\n${file}\n`);
             Object.assign(process.env, env);
 
             assert.match(passphraseProblem(sandbox.stack, isTerminal) ?? "", expected);
