@@ -10,7 +10,7 @@ export default tseslint.config(
             "main.js",
             "components/package.{js,d.ts}",
             "examples/cluster/main.js",
-            "plugin/index.js",
+            "plugin/**/*.js",
             "policy/main.js",
             "cli/bin.js",
             "scripts/*.js",
