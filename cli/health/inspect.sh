@@ -187,8 +187,9 @@ report_network() {
   [[ ! -e /sys/class/net/cni0 ]] || line bridge "$(ip -4 route show dev cni0 proto kernel | awk 'NR == 1 {print $1}')"
 }
 
+# Pods write iptables rules with their own binary, so a machine may have them although it has only nft.
 has_chain() {
-  iptables --table nat --list-rules "$1" >/dev/null 2>&1
+  iptables --table nat --list-rules "$1" >/dev/null 2>&1 || nft list chain ip nat "$1" >/dev/null 2>&1
 }
 
 # Whether cluster DNS resolves kubernetes.default over TCP. Tries three times, because one of the DNS pods may be on a

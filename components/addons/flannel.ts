@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { ipv4Part, ipv6Part } from "../../base/subnet";
+import { ipv4Part, ipv6Part, isDualStack } from "../../base/subnet";
 import { flannelImages } from "../../base/software";
 import { multiDocument, yamlDocument } from "../../base/yamlDocument";
 
@@ -29,7 +29,7 @@ const cniConfiguration = {
 /** The manifest for flannel, based on upstream's kube-flannel.yml. */
 export function flannelManifest(args: FlannelArgs): string {
     const settings = configMap(args);
-    const pods = daemonSet(checksumOf(settings));
+    const pods = daemonSet(checksumOf(settings), isDualStack(args));
     const resources = [podNamespace, serviceAccount, clusterRole, clusterRoleBinding, settings, pods];
     return multiDocument(...resources.map(yamlDocument));
 }
@@ -98,7 +98,7 @@ function checksumOf(settings: Record<string, unknown>): string {
     return createHash("sha256").update(JSON.stringify(settings)).digest("hex").slice(0, 16);
 }
 
-function daemonSet(configurationChecksum: string): Record<string, unknown> {
+function daemonSet(configurationChecksum: string, hasIpv6: boolean): Record<string, unknown> {
     const annotations = { "pulumi-kubeadm/configuration": configurationChecksum };
     return {
         apiVersion: "apps/v1",
@@ -107,12 +107,22 @@ function daemonSet(configurationChecksum: string): Record<string, unknown> {
         spec: {
             selector: { matchLabels: { app: "flannel", "k8s-app": "flannel" } },
             updateStrategy: { type: "RollingUpdate", rollingUpdate: { maxUnavailable: "10%" } },
-            template: { metadata: { labels, annotations }, spec: podSpec() },
+            template: { metadata: { labels, annotations }, spec: podSpec(hasIpv6) },
         },
     };
 }
 
-function podSpec(): Record<string, unknown> {
+// Passes the node's IPv6 address to flanneld, which would otherwise take the interface's first one, even a public one.
+// Kubernetes offers only the list of both addresses, so a shell picks it.
+const withIpv6Address = [
+    "sh",
+    "-c",
+    'IFS=,; for ip in $NODE_ADDRESSES; do case $ip in *:*) set -- "$@" "--public-ipv6=$ip";; esac; done; exec "$@"',
+    "sh",
+];
+const nodeAddresses = { name: "NODE_ADDRESSES", valueFrom: { fieldRef: { fieldPath: "status.hostIPs" } } };
+
+function podSpec(hasIpv6: boolean): Record<string, unknown> {
     return {
         affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: linuxNodes } },
         hostNetwork: true,
@@ -138,6 +148,7 @@ function podSpec(): Record<string, unknown> {
                 name: "kube-flannel",
                 image: flanneld,
                 command: [
+                    ...(hasIpv6 ? withIpv6Address : []),
                     ...["/opt/bin/flanneld", "--ip-masq", "--kube-subnet-mgr"],
                     ...[`--healthz-ip=${health.host}`, `--healthz-port=${health.port}`],
                     // Select the interface by the node's address. flannel would otherwise use the default route's
@@ -149,6 +160,7 @@ function podSpec(): Record<string, unknown> {
                 startupProbe: { httpGet: { ...health, path: "/readyz" }, periodSeconds: 1, failureThreshold: 600 },
                 env: [
                     { name: "NODE_ADDRESS", valueFrom: { fieldRef: { fieldPath: "status.hostIP" } } },
+                    ...(hasIpv6 ? [nodeAddresses] : []),
                     { name: "POD_NAME", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } },
                     { name: "POD_NAMESPACE", valueFrom: { fieldRef: { fieldPath: "metadata.namespace" } } },
                     { name: "EVENT_QUEUE_DEPTH", value: "5000" },

@@ -11,7 +11,7 @@ main() {
     register) register_node ;;
     grant-admin) grant_admin ;;
     compact) compact_etcd ;;
-    defragment) local_etcdctl defrag ;;
+    defragment) defragment_etcd ;;
     disarm) local_etcdctl alarm disarm ;;
   esac
 }
@@ -81,6 +81,12 @@ compact_etcd() {
   revision=$(local_etcdctl endpoint status --write-out fields | sed --quiet 's/^"Revision" : //p')
   errors=$(local_etcdctl compact --physical "$revision" 2>&1) || [[ $errors == *"has been compacted"* ]] ||
     fail "etcd could not be compacted: $errors" "etcd has no quorum, or its disk is full" "see etcd's log"
+}
+
+# etcd before 3.6.18 and 3.7.5 does not sync the rename of the new database, so a crash could bring back the old one.
+defragment_etcd() {
+  local_etcdctl defrag
+  sync /var/lib/etcd/member/snap
 }
 
 local_etcdctl() {

@@ -70,10 +70,19 @@ describe("inspect.sh", () => {
     it("reports whether a node has its pod network and NetworkPolicy rules, and whether cluster DNS responds", () => {
         node.write("/var/lib/kubelet/config.yaml", "clusterDNS:\n- 127.0.0.1\nclusterDomain: cluster.local\n");
         node.stub("timeout", "exit 124");
-        node.stub("nft", { "ip kube-proxy": "", "ip flannel-ipv4": "exit 1", "inet kube-network-policies": "" });
+        node.stub("nft", {
+            "ip kube-proxy": "",
+            "ip flannel-ipv4": "exit 1",
+            "ip nat": "exit 1",
+            "inet kube-network-policies": "",
+        });
         node.stub("iptables", "exit 1");
 
         assert.ok(report().includes("network\tyes\tno\tno\tyes"));
+
+        node.stub("nft", '[[ $* == *"ip nat FLANNEL-POSTRTG" ]]');
+
+        assert.ok(report().includes("network\tno\tyes\tno\tno"));
 
         node.stub("nft", "exit 1");
         node.stub("iptables", { "KUBE-SERVICES": "exit 1", "FLANNEL-POSTRTG": "" });

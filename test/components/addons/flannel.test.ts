@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { parse, parseAllDocuments } from "yaml";
 import { flannelManifest } from "../../../components/addons/flannel";
 import { flannelImages } from "../../../base/software";
@@ -10,6 +11,15 @@ interface Resource {
 
 describe("flannelManifest", () => {
     const resources = parseManifest("10.1.0.0/16");
+
+    it("gives flanneld the node's own IPv6 address in a dual-stack cluster", () => {
+        const daemonSet = parseAllDocuments(flannelManifest({ podSubnet: "10.1.0.0/16,fd00:1::/56" })).at(-1);
+        const script = String(daemonSet?.getIn(["spec", "template", "spec", "containers", 0, "command", 2]));
+        const flags = (NODE_ADDRESSES: string): string =>
+            execFileSync("/bin/sh", ["-c", script, "sh", "/bin/echo", "a"], { env: { NODE_ADDRESSES } }).toString();
+
+        assert.deepEqual(["10.0.0.1,fd00::1", "10.0.0.1"].map(flags), ["a --public-ipv6=fd00::1\n", "a\n"]);
+    });
 
     it("has upstream's resources, the namespace first", () => {
         assert.deepEqual(

@@ -103,12 +103,14 @@ describe("repair-machine.sh", () => {
 
     it("addresses only the local member, with the certificate of stacked or external etcd", () => {
         node.stub("etcdctl");
+        node.stub("sync");
         repair("defragment");
         node.write("/etc/etcd/pki/server.crt");
         repair("disarm");
 
         const [stacked = "", external = ""] = node.calls("etcdctl --endpoints https://127.0.0.1:2379 ");
         assert.match(stacked, /pki\/etcd\/healthcheck-client\.key .* defrag$/);
+        assert.match(node.calls("sync").join(), /\/var\/lib\/etcd\/member\/snap$/);
         assert.match(external, /etcd\/pki\/server\.key .* alarm disarm$/);
     });
 });
