@@ -22,6 +22,9 @@ config:
   kubernetesVersion:
     description: Kubernetes version, including the patch number; for example 1.37.3
     default: ""
+  software:
+    description: "Versions and checksums of the other programs and images, by name; for example {containerd: 2.3.9, runc: 1.4.5}"
+    default: ""
   controlPlaneNodes:
     description: "Number of control planes: 1, 3, 5 or 7; for example 3"
     default: 3
@@ -258,6 +261,9 @@ config:
   localApiPort:
     description: Localhost port that forwards to the API server on platforms local and aws (through a tunnel on aws); for example 16443
     default: 16443
+  localInternet:
+    description: Whether the machines and pods of platform local reach what this computer reaches; for example false
+    default: ""
   localHttpPort:
     description: Localhost port for HTTP ingress traffic on platform local; for example 18080
     default: 18080

@@ -14,9 +14,10 @@ export interface AddonSoftware {
 export const gatewayApiVersion = "1.5.1";
 const localPathVersion = "0.0.37";
 const metallbVersion = "0.16.2";
-const helmVersion = "4.2.0";
+export const helmVersion = "4.2.0";
+export const traefikVersion = "3.7.13";
 
-export const traefikImage = "docker.io/library/traefik:v3.7.13";
+export const traefikImage = `docker.io/library/traefik:v${traefikVersion}`;
 /** The helper image that local-path-provisioner uses to create and delete volume folders. */
 export const busyboxImage = "docker.io/library/busybox:1.37.0";
 

@@ -6,7 +6,7 @@ import { defaultKubernetes, findMinor, type KubernetesMinor, kubernetesMinors } 
 export type Architecture = "arm64" | "amd64";
 
 /**
- * The versions of the software to install. `offline/build-mirror.sh` builds the same versions.
+ * The baseline versions, which a cluster has unless overrides.ts replaces them. `offline/build-mirror.sh` builds them.
  * Versions that vary with Kubernetes, such as etcd's, are in kubernetes.ts.
  */
 export const software = {

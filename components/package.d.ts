@@ -45,6 +45,11 @@ export interface KubeadmClusterArgs {
      */
     kubernetesVersion?: pulumi.Input<string>;
     /**
+     * Versions and checksums of the other programs and images, by name. A running cluster keeps the versions that
+     * are not listed.
+     */
+    software?: pulumi.Input<Record<string, any>>;
+    /**
      * Additional worker pools by name, each with `count` or `autoscaling`, and optionally `labels`, `taints`,
      * `kubelet`, `kubeletExtraArgs`, `containerd`, `cpus`, `memory` and `maxUnavailable`.
      */

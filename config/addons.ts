@@ -4,7 +4,9 @@ import {
     type BuiltInAddon,
     fileDownloads,
     helmDownloads,
+    traefikImage,
 } from "../base/addonSoftware";
+import { overrideDownloads, overrideImages } from "../base/overrides";
 import type { ClusterConfig } from "./clusterConfig";
 import { autoscalingPools, poolsOf } from "./pools";
 import type { AddonEntry } from "./values/addonEntries";
@@ -19,6 +21,7 @@ export const addonKeys = [
     "traefik",
     "manifests",
     "charts",
+    "software",
 ] as const;
 
 export type AddonConfig = Pick<ClusterConfig, (typeof addonKeys)[number]>;
@@ -44,6 +47,10 @@ export function traefikOf(config: AddonConfig): TraefikSettings | undefined {
     return config.ingress === "traefik" ? (config.traefik ?? traefik({})) : undefined;
 }
 
+export function traefikImageOf(config: AddonConfig): string {
+    return config.traefik?.image ?? overrideImages(traefikImage, config.software);
+}
+
 /**
  * The user's manifests and charts in installation order. By default, manifests come before charts. An entry with
  * `after: [x]` is delayed until x is installed. Entries blocked by a dependency cycle are omitted.
@@ -59,7 +66,10 @@ export function orderedEntries({ manifests = [], charts = [] }: AddonConfig): Ad
 /** The files to download for the optional addons, one line each. See `downloadLines` for the format. */
 export function addonDownloads(config: AddonConfig): string[] {
     const files = softwareOf(config).flatMap((each) => each.files);
-    return [...((config.charts ?? []).length > 0 ? helmDownloads : []), ...fileDownloads(files)];
+    return [
+        ...((config.charts ?? []).length > 0 ? overrideDownloads(helmDownloads, config.software) : []),
+        ...fileDownloads(files),
+    ];
 }
 
 /** The images of the built-in addons, and those listed in the user's `charts` and `manifests`. */
@@ -68,10 +78,13 @@ export function addonImages(config: AddonConfig): string[] {
 }
 
 function softwareOf(config: AddonConfig): AddonSoftware[] {
-    const image = traefikOf(config)?.image ?? "";
+    const overridden = ({ files, images }: AddonSoftware): AddonSoftware => ({
+        files,
+        images: images.map((image) => overrideImages(image, config.software)),
+    });
     return [
         ...builtInAddons(config).map((name) =>
-            name === "traefik" ? { files: [], images: [image] } : addonSoftware[name],
+            name === "traefik" ? { files: [], images: [traefikImageOf(config)] } : overridden(addonSoftware[name]),
         ),
         ...orderedEntries(config).map(({ source, images }) => ({
             files: "download" in source ? [source.download] : [],

@@ -68,3 +68,10 @@ export const restarts = {
     kubeProxy: { controlPlane: kubeProxy, worker: kubeProxy },
     containerd: { controlPlane: containerd, worker: containerd, instances: instanceRefreshText },
 } as const satisfies Readonly<Record<string, SettingEffect>>;
+
+/** The effect of changing one config key. The preview shows `key` as the reason for the effect. */
+export interface ChangeEffect extends SettingEffect, Pick<Impact, "drains" | "irreversible"> {
+    readonly key: string;
+    /** Describes what the change does to an external etcd member. */
+    readonly member?: string;
+}

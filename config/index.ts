@@ -39,6 +39,7 @@ import { bucketRules, snapshotRules } from "./rules/snapshots";
 import { staticPodRules } from "./rules/staticPods";
 import { sysctlRules } from "./rules/sysctls";
 import { versionRules } from "./rules/version";
+import { softwareRules } from "./software";
 import { throwAll } from "../base/problems";
 import { withUnixLineEnds } from "../base/yamlInput";
 
@@ -61,6 +62,7 @@ const rules: readonly Rule[] = [
     nodeListRules,
     customNameRules,
     versionRules,
+    softwareRules,
     subnetRules,
     dualStackRules,
     policyRules,

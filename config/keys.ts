@@ -8,6 +8,7 @@ import { instanceRefreshText, restarts } from "./effects";
 import type { Keys } from "./key";
 import { addonSecrets, charts, manifests } from "./values/addonEntries";
 import { addressRanges } from "./values/addressRanges";
+import { softwareOverrides } from "./values/software";
 import { ciliumChart } from "./values/ciliumChart";
 import { dnsServers, dnsStubDomains } from "./values/dns";
 import { haproxy } from "./values/haproxy";
@@ -74,6 +75,16 @@ export const clusterKeys = {
         read: (value) => bareVersion(text(value)),
         computed: `the running version, or \`${software.kubernetes}\` for a new cluster`,
         example: software.kubernetes,
+    },
+    /**
+     * Versions and checksums of the other programs and images, by name. A running cluster keeps the versions that are
+     * not listed. See [Other software](tasks/upgrade.md#other-software).
+     */
+    software: {
+        type: "map of text",
+        read: softwareOverrides,
+        absent: "the running versions, or the recommended ones for a new cluster",
+        example: "{containerd: 2.3.9, runc: 1.4.5}",
     },
     /** Number of control planes: 1, 3, 5 or 7. Each runs an etcd member unless `etcd` is `external`. */
     controlPlaneNodes: { type: "number", read: wholeNumber, default: 3 },

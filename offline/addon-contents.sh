@@ -9,8 +9,8 @@ source "$here/images.sh"
 source "$here/conda.sh"
 
 addons="traefik, local-path, metallb, gateway-api and helm"
-traefik=3.7.1 local_path=0.0.37 metallb=0.16.2 gateway_api=1.5.1 helm=4.2.0
-traefik_image=docker.io/library/traefik:v3.7.13
+traefik=3.7.1 local_path=0.0.37 metallb=0.16.2 gateway_api=1.5.1 helm=4.2.0 newer_helm=4.2.4
+traefik_images=(docker.io/library/traefik:v{3.7.13,3.7.23})
 busybox_image=docker.io/library/busybox:1.37.0
 local_path_image=docker.io/rancher/local-path-provisioner:v$local_path
 github=raw.githubusercontent.com
@@ -18,7 +18,7 @@ github=raw.githubusercontent.com
 # paths_of NAME: prints the addon's paths in the mirror.
 paths_of() {
   case $1 in
-  traefik) echo "images/$traefik_image.tar" ;;
+  traefik) printf 'images/%s.tar\n' "${traefik_images[@]}" ;;
   local-path)
     echo "$github/rancher/local-path-provisioner/v$local_path/deploy/local-path-storage.yaml"
     printf 'images/%s.tar\n' "$local_path_image" "$busybox_image"
@@ -31,7 +31,7 @@ paths_of() {
     printf "$github/kubernetes-sigs/gateway-api/v$gateway_api/config/crd/standard/gateway.networking.k8s.io_%s.yaml\n" \
       backendtlspolicies gatewayclasses gateways grpcroutes httproutes listenersets referencegrants tlsroutes vap_safeupgrades
     ;;
-  helm) echo "get.helm.sh/helm-v$helm-linux-$arch.tar.gz" ;;
+  helm) printf "get.helm.sh/helm-v%s-linux-$arch.tar.gz\n" "$helm" "$newer_helm" ;;
   *) return 1 ;;
   esac
 }
@@ -44,6 +44,7 @@ get_parts() {
     ;;
   helm)
     conda_step helm "kubernetes-helm=$helm=h519d9b9_0" 3ffe57d53a8e727ac8c896efad0c2cd334bda2aa9d79332a0b63beccbbff693b
+    go_step "Helm $newer_helm" "helm-$newer_helm" -ldflags "-s -w -X helm.sh/helm/v4/internal/version.version=v$newer_helm" tool
     ;;
   local-path)
     need_packages mmdebstrap
@@ -56,15 +57,23 @@ get_parts() {
 
 # Builds the Traefik image. It includes the dynamic loader, because conda-forge's Traefik cannot start without one.
 make_traefik() {
-  local loader=/lib64/ld-linux-x86-64.so.2
+  local image loader=/lib64/ld-linux-x86-64.so.2
   install "$loader" loader
-  program_image "$traefik_image" traefik "" "${product_of[traefik]}/traefik=/usr/local/bin/traefik" "loader=$loader"
+  for image in "${traefik_images[@]}"; do
+    program_image "$image" traefik "" "${product_of[traefik]}/traefik=/usr/local/bin/traefik" "loader=$loader"
+  done
 }
 
 make_helm() {
-  install -D "${product_of[helm]}/helm" "linux-$arch/helm"
   mkdir get.helm.sh
-  reproducible_tar "linux-$arch" | gzip --no-name --fast >"$(paths_of helm)"
+  pack_helm "$helm" "${product_of[helm]}"
+  pack_helm "$newer_helm" "${product_of[helm-$newer_helm]}"
+}
+
+# pack_helm VERSION FOLDER
+pack_helm() {
+  install -D "$2/helm" "linux-$arch/helm"
+  reproducible_tar "linux-$arch" | gzip --no-name --fast >"get.helm.sh/helm-v$1-linux-$arch.tar.gz"
 }
 
 make_local_path() {

@@ -59,7 +59,7 @@ build() {
     step "packaging $name" "$products/addon-$name-$key" package "$name" "$paths"
     wait_for_steps
     publish_mirror "addon-$name" "$arch" "built $key" "$products/addon-$name-$key"
-    [[ $name != traefik ]] || say "warning: the local build of $traefik_image contains Traefik $traefik, which lacks" \
+    [[ $name != traefik ]] || say "warning: the local build of ${traefik_images[-1]} contains Traefik $traefik, which lacks" \
       "security fixes. Use this image only for tests. To download the official image, run npm start -- --online."
   done
 }

@@ -10,7 +10,9 @@ source "$here/mirror-contents.sh"
 source "$here/../scripts/mirror.sh"
 
 kubernetes=${1:?usage: build-mirror.sh KUBERNETES_VERSION}
-containerd=2.3.7 runc=1.4.3 cni_plugins=1.9.1 cni_flannel=0.9.1 flannel=0.28.9 flannel_cni_plugin=1.9.1-flannel3
+# The baseline of base/software.ts, and the recommended version of base/overrides.ts.
+containerds=(2.3.7 2.3.8) runcs=(1.4.3 1.4.5)
+cni_plugins=1.9.1 cni_flannel=0.9.1 flannel=0.28.9 flannel_cni_plugin=1.9.1-flannel3
 network_policies=1.1.1 metrics_server=0.9.0
 base_packages=busybox-static,conntrack,iproute2,iptables,kmod,nftables
 strip="-s -w"
@@ -23,7 +25,8 @@ main() {
   read -r etcd coredns etcd_tag <"$modules/kubernetes-$kubernetes/parts"
   ensure_go
   arch=$(go env GOARCH)
-  shared=("containerd-$containerd" "runc-$runc" "cni-plugins-$cni_plugins" "cni-flannel-$cni_flannel" "flannel-$flannel"
+  shared=("${containerds[@]/#/containerd-}" "${runcs[@]/#/runc-}"
+    "cni-plugins-$cni_plugins" "cni-flannel-$cni_flannel" "flannel-$flannel"
     "kube-network-policies-$network_policies" "metrics-server-$metrics_server")
   shared_key=$(key_of "${shared[@]}")
   key=$(key_of "kubernetes-$kubernetes" "$etcd" "$coredns" "${shared[@]}")
@@ -73,10 +76,15 @@ compile_kubernetes() {
 }
 
 compile_shared() {
-  go_step "containerd $containerd" "containerd-$containerd" -tags "$tags,static_build,no_btrfs,no_devmapper,no_zfs" \
-    -ldflags "$strip -X github.com/containerd/containerd/v2/version.Version=v$containerd" tool
-  CGO_ENABLED=1 go_step "runc $runc" "runc-$runc" -tags "$tags,seccomp,urfave_cli_no_docs" \
-    -ldflags "$strip -extldflags -static" tool
+  local containerd runc
+  for containerd in "${containerds[@]}"; do
+    go_step "containerd $containerd" "containerd-$containerd" -tags "$tags,static_build,no_btrfs,no_devmapper,no_zfs" \
+      -ldflags "$strip -X github.com/containerd/containerd/v2/version.Version=v$containerd" tool
+  done
+  for runc in "${runcs[@]}"; do
+    CGO_ENABLED=1 go_step "runc $runc" "runc-$runc" -tags "$tags,seccomp,urfave_cli_no_docs" \
+      -ldflags "$strip -extldflags -static" tool
+  done
   go_step "CNI plugins $cni_plugins" "cni-plugins-$cni_plugins" \
     -ldflags "$strip -X github.com/containernetworking/plugins/pkg/utils/buildversion.BuildVersion=v$cni_plugins" tool
   go_step "flannel's CNI plugin $cni_flannel" "cni-flannel-$cni_flannel" -ldflags "$strip" tool

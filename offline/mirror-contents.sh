@@ -24,8 +24,9 @@ make_images() {
   local kubernetes_bin=${product_of[kubernetes-$kubernetes]} etcd_bin=${product_of[$etcd]}
   make_base_layer
 
-  # Replace kubeadm's default etcd tag with the tag that the clusters use.
+  # Replace kubeadm's default etcd tag with the baseline tag, and add the tag of the etcd that is built.
   names=$("$kubernetes_bin/kubeadm" config images list --kubernetes-version "v$kubernetes" | sed "s/etcd:.*/etcd:$etcd_tag/")
+  names=$(printf '%s\n' "$names" "registry.k8s.io/${etcd/-/:}-0" | sort --unique)
   for name in $names; do
     part=${name##*/}
     part=${part/:/-}
@@ -84,13 +85,17 @@ make_archives() {
 # Packages the files that all Kubernetes versions share: runc, containerd, the CNI plugins, and the images of the pod
 # network and metrics-server.
 make_shared() {
-  local base_layer folder flannel_bin=${product_of[flannel-$flannel]}
-  publish_file "${product_of[runc-$runc]}/runc" "github.com/opencontainers/runc/releases/download/v$runc/runc.$arch"
+  local base_layer folder containerd runc flannel_bin=${product_of[flannel-$flannel]}
+  for runc in "${runcs[@]}"; do
+    publish_file "${product_of[runc-$runc]}/runc" "github.com/opencontainers/runc/releases/download/v$runc/runc.$arch"
+  done
 
-  folder=github.com/containerd/containerd/releases/download/v$containerd
-  mkdir -p "$folder" unpacked/bin
-  cp "${product_of[containerd-$containerd]}/"* unpacked/bin
-  compressed_tar "$folder/containerd-$containerd-linux-$arch.tar.gz" bin
+  for containerd in "${containerds[@]}"; do
+    folder=github.com/containerd/containerd/releases/download/v$containerd
+    mkdir -p "$folder" unpacked/bin
+    cp "${product_of[containerd-$containerd]}/"* unpacked/bin
+    compressed_tar "$folder/containerd-$containerd-linux-$arch.tar.gz" bin
+  done
 
   folder=github.com/containernetworking/plugins/releases/download/v$cni_plugins
   mkdir -p "$folder" unpacked

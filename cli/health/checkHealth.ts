@@ -16,6 +16,7 @@ import { objectRule } from "./rules/objects";
 import { riskRule } from "./rules/risks";
 import { rotationRule } from "./rules/rotation";
 import { snapshotRule } from "./rules/snapshots";
+import { softwareRule } from "./rules/software";
 import { virtualAddressRule } from "./rules/virtualAddress";
 import type { Limits, Rule } from "./rules/rule";
 import type { Observation } from "./observation";
@@ -36,10 +37,11 @@ const rules: readonly Rule[] = [
     labelRule,
     objectRule,
     riskRule,
+    softwareRule,
 ];
 
 /** Rules that check what pulumi-kubeadm installs. Skipped for a cluster that it only observes (`adoption: observe`). */
-const managedOnly: readonly Rule[] = [driftRule, installationRule, labelRule, objectRule];
+const managedOnly: readonly Rule[] = [driftRule, installationRule, labelRule, objectRule, softwareRule];
 
 /** Runs all health rules and returns their findings, the most severe first. */
 export function checkHealth(described: Described, seen: Observation, limits: Limits): Finding[] {

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { overrideDownloads, overrideImages, type Overrides, recommended } from "../../base/overrides";
 import { type AddonSoftware, addonSoftware } from "../../base/addonSoftware";
 import { ciliumDownloads, knownCharts } from "../../base/cilium";
 import { type Architecture, parseDownloads } from "../../base/software";
@@ -8,7 +9,7 @@ import { rawValue, readKeys } from "../../config/readKeys";
 import type { StackSummary } from "../stack/summary";
 import { checksumsIn, imagePath, localMirror } from "./mirrorFolder";
 import type { ScriptCall } from "./script";
-import { noSoftware, type Software } from "./softwareList";
+import { merged, noSoftware, overridesOf, type Software } from "./softwareList";
 import type { Source } from "./source";
 import { downloadTarget } from "./system";
 
@@ -23,22 +24,34 @@ export interface AddonSetup {
 
 export function addonSetup({ mode }: Source, summary: StackSummary): AddonSetup {
     const { architecture } = downloadTarget();
+    const overrides = overridesOf(summary);
     return mode === "offline"
-        ? offlineSetup(needsOf(summary, architecture))
-        : { downloads: softwareOfAddons(summary, architecture), builds: [], problems: [] };
+        ? offlineSetup(merged([needsOf(summary, architecture, overrides)]))
+        : { downloads: softwareOfAddons(summary, architecture, [overrides]), builds: [], problems: [] };
 }
 
-/** The files and images of the stack's addons, and Cilium's chart. */
-export function softwareOfAddons(summary: StackSummary, architecture: Architecture): Software {
-    const { files, images } = needsOf(summary, architecture);
-    const all = [...files, ...parseDownloads(ciliumDownloadsOf(summary), [architecture])];
-    return { files: [...new Map(all.map((file) => [`${file.path} ${file.sha256 ?? ""}`, file])).values()], images };
+/** The files and images of the stack's addons, and Cilium's chart, with any of these overrides. */
+export function softwareOfAddons(
+    summary: StackSummary,
+    architecture: Architecture,
+    choices: readonly Overrides[],
+): Software {
+    return merged(
+        choices.flatMap((overrides) => [
+            needsOf(summary, architecture, overrides),
+            {
+                files: parseDownloads(overrideDownloads(ciliumDownloadsOf(summary), overrides), [architecture]),
+                images: [],
+            },
+        ]),
+    );
 }
 
 /** The files and images that the addons need. Ignores invalid config values, since config validation reports them. */
-function needsOf({ values }: StackSummary, architecture: Architecture): Software {
+function needsOf({ values }: StackSummary, architecture: Architecture, software: Overrides): Software {
     const { given } = readKeys(Object.fromEntries(addonKeys.map((key) => [key, rawValue(values[key])])));
-    return { files: parseDownloads(addonDownloads(given), [architecture]), images: addonImages(given) };
+    const config = { ...given, software };
+    return { files: parseDownloads(addonDownloads(config), [architecture]), images: addonImages(config) };
 }
 
 /** Without `ciliumChart`, a running cluster keeps the default chart that it was created with, so all are listed. */
@@ -62,7 +75,9 @@ function offlineSetup({ files, images }: Software): AddonSetup {
         })),
         ...images.map((image) => ({
             title: `the image ${image}`,
-            build: buildOf((addon) => addon.images.includes(image)),
+            build: buildOf((addon) =>
+                addon.images.some((each) => [each, overrideImages(each, recommended)].includes(image)),
+            ),
             isPresent: existsSync(join(mirror, imagePath(image))),
         })),
     ];

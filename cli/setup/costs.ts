@@ -25,6 +25,7 @@ const costs = new Map<string, Row>([
     ["conformance", [240, 10, 1500]],
     ["traefik", [20, 90, 900]],
     ["helm", [5, 15, 150]],
+    ["helm-4.2.4", [120, 30, 700]],
     ["local-path", [15, 5, 200]],
     ["busybox", [10, 10, 10]],
     ["metallb", [100, 20, 700]],

@@ -1,6 +1,7 @@
 /* Downloads files and images into the local mirror, from their official sites or from the server at BASE_URL. */
 import { chmodSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { type Overrides, userPinned } from "../../base/overrides";
 import type { Download } from "../../base/software";
 import { checksumFile, publishedChecksum, readChecksums, sha256Of } from "../../components/mirror/checksums";
 import { readIfPresent, variable } from "../stack/files";
@@ -19,17 +20,21 @@ type Item = { readonly task: string; readonly path: string } & (
 );
 
 /** The tasks that `downloadKubernetes` would run. */
-export function planKubernetes(version: string): string[] {
-    return missingTasks(kubernetesItems(version, true));
+export function planKubernetes(version: string, choices: readonly Overrides[]): string[] {
+    return missingTasks(kubernetesItems(version, choices, true));
 }
 
 /** Downloads what machines need for a Kubernetes version. The mirror changes only once all of it is verified. */
-export async function downloadKubernetes(version: string, withImages = true): Promise<void> {
+export async function downloadKubernetes(
+    version: string,
+    choices: readonly Overrides[],
+    withImages = true,
+): Promise<void> {
     const name = `${version}-${downloadTarget().architecture}`;
     const origin = `${withoutLogin(variable("BASE_URL") ?? "official")}${withImages ? "" : " without images"}`;
     // The marker says where this version's files came from; see `mirror_is_complete` in scripts/mirror.sh.
     const marker = join(localMirror(), ".complete", name);
-    const items = kubernetesItems(version, withImages);
+    const items = kubernetesItems(version, choices, withImages);
     // Check the files despite the marker, because an older release may have needed fewer of them.
     const work = missingTasks(items);
     if (work.length === 0 && [origin, "official"].includes(readIfPresent(marker).trim())) {
@@ -70,8 +75,8 @@ export async function downloadAddons(software: Software): Promise<void> {
     );
 }
 
-function kubernetesItems(version: string, withImages: boolean): Item[] {
-    const { files, images } = kubernetesSoftware(version, downloadTarget().architecture);
+function kubernetesItems(version: string, choices: readonly Overrides[], withImages: boolean): Item[] {
+    const { files, images } = kubernetesSoftware(version, downloadTarget().architecture, choices);
     return itemsOf({ files, images: withImages ? images : [] });
 }
 
@@ -98,7 +103,9 @@ async function isCurrent(item: Item): Promise<boolean> {
     }
     // A downloaded image is kept. One that was built offline may be outdated.
     const isOfficial =
-        item.file === undefined ? !(await isOfflineBuild(file).catch(() => false)) : listed === item.file.sha256;
+        item.file === undefined
+            ? !(await isOfflineBuild(file).catch(() => false))
+            : listed === (item.file.sha256 ?? listed);
     return isOfficial || (trustsServer(item) && listed === (await checksumAtServer(item)));
 }
 
@@ -109,7 +116,7 @@ function isAddonFile({ file }: Item): boolean {
 
 /** The server at BASE_URL may have binaries that were built from source, so its checksums replace the official ones. */
 function trustsServer(item: Item): boolean {
-    return variable("BASE_URL") !== undefined && !isAddonFile(item);
+    return variable("BASE_URL") !== undefined && !isAddonFile(item) && item.file?.checksums !== userPinned;
 }
 
 async function checksumAtServer({ path }: Item): Promise<string | undefined> {

@@ -1,3 +1,5 @@
+import { type Overrides } from "../../base/overrides";
+import { defaultOverrides } from "../../config/software";
 import { messageOf } from "../../config/values/readers";
 import { isOnPath } from "../stack/pulumiHome";
 import type { StackSummary } from "../stack/summary";
@@ -5,7 +7,7 @@ import { type AddonSetup, addonSetup } from "./addons";
 import { ensureDocker } from "./docker";
 import { downloadAddons, downloadKubernetes, planAddons, planKubernetes } from "./downloadMirror";
 import { planScript, runScript, type ScriptCall, type ScriptPlan } from "./script";
-import { noSoftware, versionOrDefault } from "./softwareList";
+import { noSoftware, overridesOf, versionOrDefault } from "./softwareList";
 import type { Source } from "./source";
 import { isLinux, needsLocalMachines, requireLocalSupport } from "./system";
 
@@ -28,22 +30,24 @@ export async function preparePlatform(source: Source, summary: StackSummary): Pr
             throw new Error(addons.problems.join("\n"));
         }
         await ensureDocker();
-        await prepareMachines(source, [summary.kubernetesVersion], addons);
+        await prepareMachines(source, [summary.kubernetesVersion], addons, overridesOf(summary));
     }
 }
 
 /**
  * For platform `local`: caches the given Kubernetes versions and addons on this computer, then builds the Docker image
- * that the machines run.
+ * that the machines run. Without `overrides`, caches both the baseline and the recommended software.
  */
 export async function prepareMachines(
     source: Source,
     versions: readonly string[],
     addons: AddonSetup = { downloads: noSoftware, builds: [], problems: [] },
+    overrides?: Overrides,
 ): Promise<void> {
     requireLocalSupport();
     for (const version of versions.map(versionOrDefault)) {
-        await (source.mode === "offline" ? runScript(buildMirror(version)) : downloadKubernetes(version));
+        const choices = overrides === undefined ? [{}, defaultOverrides(version)] : [overrides];
+        await (source.mode === "offline" ? runScript(buildMirror(version)) : downloadKubernetes(version, choices));
     }
     for (const build of addons.builds) {
         await runScript(build);
@@ -63,7 +67,9 @@ export async function planPlatform(source: Source, summary: StackSummary): Promi
     const { downloads, builds, problems } = addonSetup(source, summary);
     const version = versionOrDefault(summary.kubernetesVersion);
     const plans = await Promise.all([
-        source.mode === "offline" ? planScript(buildMirror(version)) : planDownloads(() => planKubernetes(version)),
+        source.mode === "offline"
+            ? planScript(buildMirror(version))
+            : planDownloads(() => planKubernetes(version, [overridesOf(summary)])),
         planDownloads(() => planAddons(downloads)),
         ...[...builds, machineImage].map(planScript),
     ]);

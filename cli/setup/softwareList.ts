@@ -1,13 +1,18 @@
+import { overrideDownloads, overrideImages, type Overrides } from "../../base/overrides";
 import {
     type Architecture,
     type Download,
-    downloads,
+    downloadLines,
     flannelImages,
     metricsServerImage,
     networkPoliciesImage,
     nodeImages,
+    parseDownloads,
     software,
 } from "../../base/software";
+import { rawValue, readKeys } from "../../config/readKeys";
+import { defaultOverrides } from "../../config/software";
+import type { StackSummary } from "../stack/summary";
 
 /** Files and images that belong in a mirror. */
 export interface Software {
@@ -22,11 +27,38 @@ export function versionOrDefault(version: string): string {
     return version === "" ? software.kubernetes : version;
 }
 
-/** What machines need for a Kubernetes version. */
-export function kubernetesSoftware(version: string, architecture: Architecture): Software {
+/** The overrides that the stack's next update has. Ignores an invalid `software`, which the validation reports. */
+export function overridesOf({ values, kubernetesVersion, running }: StackSummary): Overrides {
+    const { given } = readKeys({ software: rawValue(values["software"]) });
+    return { ...defaultOverrides(versionOrDefault(kubernetesVersion), running), ...given.software };
+}
+
+/** What machines need for a Kubernetes version, with any of these overrides. */
+export function kubernetesSoftware(
+    version: string,
+    architecture: Architecture,
+    choices: readonly Overrides[],
+): Software {
+    const images = [
+        ...nodeImages(version, "control-plane"),
+        ...flannelImages,
+        networkPoliciesImage,
+        metricsServerImage,
+    ];
+    return merged(
+        choices.map((overrides) => ({
+            files: parseDownloads(overrideDownloads(downloadLines(version), overrides), [architecture]),
+            images: images.map((image) => overrideImages(image, overrides)),
+        })),
+    );
+}
+
+/** Joins lists without duplicates. Leaves out images with a digest, which `docker save` would lose. */
+export function merged(lists: readonly Software[]): Software {
+    const files = lists.flatMap((list) => list.files);
     return {
-        files: downloads(version, architecture),
-        images: [...nodeImages(version, "control-plane"), ...flannelImages, networkPoliciesImage, metricsServerImage],
+        files: [...new Map(files.map((file) => [`${file.path} ${file.sha256 ?? ""}`, file])).values()],
+        images: [...new Set(lists.flatMap(({ images }) => images))].filter((image) => !image.includes("@")),
     };
 }
 

@@ -1,5 +1,6 @@
 import type { Role } from "../../components/machine/machine";
 import { imagesIn, patchesOf } from "../../config/rules/patchContents";
+import type { Versioned } from "../../config/software";
 import type { Rotation } from "../../config/values/rotation";
 import type { Cluster, ClusterMachine } from "./cluster";
 import type { Inventory } from "./inventory";
@@ -45,6 +46,10 @@ export interface Described {
      * full Pulumi state.
      */
     readonly inventory?: Inventory;
+    /** What decides the versions of the cluster's software. Present together with `inventory`. */
+    readonly versions?: Versioned;
+    /** Whether the machines get their images from an offline build on this computer. */
+    readonly isBuiltOffline?: boolean;
 }
 
 /** All roles, in the order in which machines are listed. */

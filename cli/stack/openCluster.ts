@@ -1,3 +1,5 @@
+import { join } from "node:path";
+import { cacheFolder, readIfPresent } from "./files";
 import type { Cluster } from "./cluster";
 import { writeClusterFiles } from "./clusterFiles";
 import { connect } from "./connect";
@@ -32,7 +34,19 @@ export async function openWithInventory(stack: Stack): Promise<OpenCluster> {
     const { cluster, resources } = await findClusterResources(stack);
     const keyFolder = writeClusterFiles(stack, cluster);
     const inventory = inventoryOf(cluster, resources);
-    return { cluster, described: { ...describeCluster(cluster, keyFolder), inventory }, keyFolder };
+    const { platform, kubernetesVersion, etcd, software } = cluster.facts;
+    const more = {
+        inventory,
+        versions: { kubernetesVersion, etcd, software },
+        isBuiltOffline: platform === "local" && hasOfflineBuild(kubernetesVersion ?? ""),
+    };
+    return { cluster, described: { ...describeCluster(cluster, keyFolder), ...more }, keyFolder };
+}
+
+/** Reads the marker of `publish_mirror` in scripts/mirror.sh. */
+function hasOfflineBuild(version: string): boolean {
+    const markers = ["amd64", "arm64"].map((each) => join(cacheFolder(), "mirror", ".complete", `${version}-${each}`));
+    return markers.some((marker) => readIfPresent(marker).startsWith("built"));
 }
 
 /** Summarizes the stack's config file, but with the platform and Kubernetes version of the deployed cluster. */

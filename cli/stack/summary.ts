@@ -2,6 +2,7 @@ import { parse } from "yaml";
 import { withUnixLineEnds } from "../../base/yamlInput";
 import { stripProjectPrefix } from "../../config/misread";
 import { projectName } from "../../config/projectName";
+import type { Versioned } from "../../config/software";
 import { bareVersion } from "../../config/values/version";
 import type { Facts } from "./cluster";
 import type { State } from "./state";
@@ -13,6 +14,8 @@ export interface StackSummary {
     readonly clusterName: string;
     /** The configured Kubernetes version, or the running version if none is configured. */
     readonly kubernetesVersion: string;
+    /** The versions of the last completed update; absent if there was none. */
+    readonly running?: Versioned;
     /** The value of the config key `mirror`. */
     readonly mirror: string;
     /** The unvalidated `config` section of Pulumi.STACK.yaml. Keys have no project prefix. */
@@ -56,6 +59,7 @@ export function summarize(fileText: string | undefined, { resources, secretsProv
         platform: deployed ?? (configured("platform", "unknown").toLowerCase() || defaultPlatform),
         clusterName: facts?.clusterName ?? configured("clusterName"),
         kubernetesVersion: bareVersion(configured("kubernetesVersion")) || (facts?.kubernetesVersion ?? ""),
+        ...(facts && { running: { kubernetesVersion: facts.kubernetesVersion, software: facts.software } }),
         mirror: configured("mirror"),
         values: Object.fromEntries(entries.map(([key, value]) => [stripProjectPrefix(key, projectName) ?? key, value])),
         resources: resources.length,

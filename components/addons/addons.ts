@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { overrideImages, type Overrides } from "../../base/overrides";
 import type { Machine } from "../machine/machine";
 import { RemoteScript } from "../machine/remoteScript";
 import { Script } from "../machine/script";
@@ -11,6 +12,7 @@ export interface AddonArgs {
     readonly manifest: string;
     /** Whether to delete the manifest's objects instead of applying them. @default false */
     readonly isRemoved?: boolean;
+    readonly software: Overrides | undefined;
     readonly admin: Machine;
     readonly adminKubeconfig: pulumi.Output<string>;
     /**
@@ -27,7 +29,8 @@ export class Addon extends pulumi.ComponentResource {
 
     constructor(name: string, args: AddonArgs, opts?: pulumi.ComponentResourceOptions) {
         const isRemoved = args.isRemoved === true;
-        super("kubeadm:index:Addon", name, { manifest: isRemoved ? "" : args.manifest }, opts);
+        const manifest = overrideImages(args.manifest, args.software);
+        super("kubeadm:index:Addon", name, { manifest: isRemoved ? "" : manifest }, opts);
 
         this.applied = new RemoteScript(
             `${name}-apply`,
@@ -35,7 +38,7 @@ export class Addon extends pulumi.ComponentResource {
                 connection: args.admin.connection,
                 identity: args.origin,
                 script: isRemoved ? removeAddon : applyAddon,
-                values: { NODE: name, MANIFEST: args.manifest, KUBECONFIG_TEXT: args.adminKubeconfig },
+                values: { NODE: name, MANIFEST: manifest, KUBECONFIG_TEXT: args.adminKubeconfig },
                 limitSeconds: 600,
                 onUpdate: "run",
             },

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { overrideImages } from "../../base/overrides";
 import type { AddonArgs } from "./addons";
 import {
     metricsApi,
@@ -26,7 +27,7 @@ export class MetricsServer extends pulumi.ComponentResource {
 
     constructor(name: string, args: MetricsServerArgs, opts?: pulumi.ComponentResourceOptions) {
         const { admin, adminKubeconfig, origin, isRemoved = false } = args;
-        const manifest = metricsServerManifest(args);
+        const manifest = overrideImages(metricsServerManifest(args), args.software);
         super("kubeadm:index:Addon", name, { manifest: isRemoved ? "" : manifest }, opts);
 
         const step = (action: "start" | "serve" | "remove", dependsOn: readonly pulumi.Resource[]) =>

@@ -1,5 +1,6 @@
 /* The built-in addons that use their upstream manifests. */
 import { addonSoftware, busyboxImage } from "../../base/addonSoftware";
+import { overrideImages, type Overrides } from "../../base/overrides";
 import { yamlDocument } from "../../base/yamlDocument";
 import { crdKind } from "./releases/objects";
 import { builtIn, type ManifestRelease, type Override } from "./releases/release";
@@ -32,30 +33,42 @@ const volumeFolders = {
     nodePathMap: [{ node: "DEFAULT_PATH_FOR_NON_LISTED_NODES", paths: ["/var/lib/local-path-provisioner"] }],
 };
 
-export const localPathRelease: ManifestRelease = {
-    ...builtIn,
-    kind: "manifests",
-    name: "local-path",
-    downloads: addonSoftware["local-path"].files,
-    objects: [],
-    defaultClass: { kind: "StorageClass", name: storageClass },
-    overrides: [
-        // Use `local` volumes: on a replaced machine they fail to mount, whereas hostPath volumes silently start empty.
-        set("StorageClass", storageClass, ["metadata", "annotations", "defaultVolumeType"], "local"),
-        // local-path-provisioner starts pods with hostPath mounts, which need the privileged Pod Security level.
-        set(
-            "Namespace",
-            "local-path-storage",
-            ["metadata", "labels", "pod-security.kubernetes.io/enforce"],
-            "privileged",
-        ),
-        set("ConfigMap", "local-path-config", ["data", "helperPod.yaml"], yamlDocument(helperPod)),
-        set("ConfigMap", "local-path-config", ["data", "config.json"], JSON.stringify(volumeFolders)),
-    ],
-};
+export function localPathRelease(software?: Overrides): ManifestRelease {
+    return {
+        ...builtIn,
+        kind: "manifests",
+        name: "local-path",
+        downloads: addonSoftware["local-path"].files,
+        objects: [],
+        defaultClass: { kind: "StorageClass", name: storageClass },
+        overrides: [
+            // Use `local` volumes: on a replaced machine they fail to mount, whereas hostPath volumes silently start empty.
+            set("StorageClass", storageClass, ["metadata", "annotations", "defaultVolumeType"], "local"),
+            // local-path-provisioner starts pods with hostPath mounts, which need the privileged Pod Security level.
+            set(
+                "Namespace",
+                "local-path-storage",
+                ["metadata", "labels", "pod-security.kubernetes.io/enforce"],
+                "privileged",
+            ),
+            set(
+                "ConfigMap",
+                "local-path-config",
+                ["data", "helperPod.yaml"],
+                overrideImages(yamlDocument(helperPod), software),
+            ),
+            set("ConfigMap", "local-path-config", ["data", "config.json"], JSON.stringify(volumeFolders)),
+            ...setImage("Deployment", "local-path-provisioner", addonSoftware["local-path"].images, software),
+        ],
+    };
+}
 
 /** MetalLB in layer 2 mode. Control plane nodes announce addresses only if `usesControlPlanes` is true. */
-export function metallbRelease(addresses: readonly string[], usesControlPlanes: boolean): ManifestRelease {
+export function metallbRelease(
+    addresses: readonly string[],
+    usesControlPlanes: boolean,
+    software?: Overrides,
+): ManifestRelease {
     const [apiVersion, metadata] = ["metallb.io/v1beta1", { name: "pulumi-kubeadm", namespace: "metallb-system" }];
     const speakerArgs = ["--port=9120", "--log-level=info", "--ignore-exclude-lb"];
     return {
@@ -81,8 +94,17 @@ export function metallbRelease(addresses: readonly string[], usesControlPlanes: 
             ...(usesControlPlanes
                 ? [set("DaemonSet", "speaker", [...podSpec, "containers", 0, "args"], speakerArgs)]
                 : []),
+            ...setImage("Deployment", "controller", addonSoftware.metallb.images, software),
+            ...setImage("DaemonSet", "speaker", addonSoftware.metallb.images, software),
         ],
     };
+}
+
+/** Sets the image of a workload, if that is overridden. Of the addon's `images`, it has the one with its own name. */
+function setImage(kind: string, name: string, images: readonly string[], software: Overrides | undefined): Override[] {
+    const usual = images.find((each) => each.includes(`/${name}:`)) ?? "";
+    const image = overrideImages(usual, software);
+    return image === usual ? [] : [set(kind, name, [...podSpec, "containers", 0, "image"], image)];
 }
 
 function set(kind: string, name: string, path: Override["path"], value: unknown): Override {

@@ -4,6 +4,7 @@ import { platforms } from "../platforms/platforms";
 import { admin, bastion, loadBalancer, secondLoadBalancer } from "../../base/machinesInFront";
 import { poolOfName } from "../../config/pools";
 import {
+    type ChangeEffect,
     type Effect,
     effectOn,
     type Impact,
@@ -26,6 +27,7 @@ import { encryptionEffects } from "./encryption";
 import { auxiliaryReplaced, auxiliaryReplacements, replacementEffects } from "./replacementEffects";
 import { movedNodes, platformChanges, readdressedNodes } from "./replacements";
 import { isRestored, restoreEffect } from "./restores";
+import { softwareEffects } from "./softwareEffects";
 import { type ClusterFacts, knownNodes } from "./clusterFacts";
 
 type Settings = ClusterFacts["settings"];
@@ -60,6 +62,7 @@ function effectsOnNodes(before: ClusterFacts, after: ClusterFacts): Effect[] {
     const platform = platformChanges(before, after);
     const effects: readonly ChangeEffect[] = [
         ...versionEffects(before, after),
+        ...softwareEffects(before, after),
         ...etcdSizeEffects(before, after),
         ...etcdAddressEffects(before, after),
         // These config keys change the API host name that users connect to, so the API servers need new certificates.
@@ -127,13 +130,6 @@ function removals(before: ClusterFacts, after: ClusterFacts): Effect[] {
         instances: instancesOf(missing("autoscalingPools")),
     };
     return removalEffects(removed, platforms[after.platform]);
-}
-
-/** The effect of changing one config key. The preview shows `key` as the reason for the effect. */
-interface ChangeEffect extends SettingEffect, Pick<Impact, "drains" | "irreversible"> {
-    readonly key: string;
-    /** Describes what the change does to an external etcd member. */
-    readonly member?: string;
 }
 
 function versionEffects(before: ClusterFacts, after: ClusterFacts): ChangeEffect[] {

@@ -7,7 +7,8 @@ import type { LocalFacts } from "../platforms/local/facts";
 import type { MachineRecords } from "../platforms/platform";
 import type { PlatformFacts } from "../platforms/platformDefinition";
 import { platforms } from "../platforms/platforms";
-import { partsOf } from "../../base/software";
+import type { Overrides } from "../../base/overrides";
+import { versionsOf } from "../../config/software";
 import type { ClusterConfig, FixedKey, SettingKey } from "../../config/clusterConfig";
 import { defaults } from "../../config/defaults";
 import { namesWith, pick } from "../../config/key";
@@ -25,9 +26,9 @@ import { proxyOf } from "../../config/proxy";
 
 /**
  * Keeps older releases of pulumi-kubeadm from updating a cluster that a newer release has updated. Increase this number
- * when adding a Pulumi resource that older releases would delete.
+ * when adding a Pulumi resource that older releases would delete, or a fact that they must not ignore.
  */
-export const stateFormat = 5;
+export const stateFormat = 6;
 
 /** Configuration keys that can be changed on running nodes. */
 const settingKeys = namesWith(keys, "setting");
@@ -83,6 +84,8 @@ export interface ClusterFacts
     readonly carriedOut?: readonly string[];
     readonly deletionProtection?: boolean;
     readonly kubernetesVersion: string;
+    /** The versions that replace the baseline; absent if none does. */
+    readonly software?: Overrides;
     /** Names of the control planes. */
     readonly controlPlaneNodes: readonly string[];
     /** Names of the workers of all pools. */
@@ -145,12 +148,13 @@ export function facts(config: ClusterConfig, controlPlaneEndpoint: string, remem
         ...(config.deletionProtection ? { deletionProtection: true } : {}),
         ...pick(config, fixedKeys),
         kubernetesVersion: config.kubernetesVersion,
+        ...pick(config, ["software"]),
         controlPlaneNodes: controlPlanes,
         workerNodes: workers,
         ...(Object.keys(names).length === 0 ? {} : { customNames: names }),
         controlPlaneEndpoint,
         etcdNodes: etcdNames(config),
-        ...(config.etcd === "stacked" ? {} : { etcdVersion: partsOf(config.kubernetesVersion).etcdRelease }),
+        ...(config.etcd === "stacked" ? {} : { etcdVersion: versionsOf(config).etcd }),
         ...(config.cni === "cilium" ? { ciliumVersion: (config.ciliumChart ?? defaultChart).version } : {}),
         ...(config.cni === "cilium" && config.hubbleRenewal !== false ? { hubbleRenewal: true } : {}),
         ...platforms[config.platform].facts(config),
@@ -225,7 +229,7 @@ function isFacts(value: unknown): value is ClusterFacts {
     }
     const given = new Map<string, unknown>(Object.entries(value));
     return (
-        [1, 2, 3, 4, stateFormat].some((format) => given.get("schema") === format) &&
+        [1, 2, 3, 4, 5, stateFormat].some((format) => given.get("schema") === format) &&
         typeof given.get("settings") === "object" &&
         requiredStringFields.every((key) => typeof given.get(key) === "string") &&
         ["controlPlaneNodes", "workerNodes"].every((key) => Array.isArray(given.get(key)))

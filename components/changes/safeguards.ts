@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import { versionsOf } from "../../config/software";
 import { throwAll } from "../../base/problems";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import type { SnapshotContent } from "../etcd/snapshotContent";
@@ -70,7 +71,8 @@ export async function approve(update: Update, cluster: ClusterLink): Promise<App
     const live = await cluster.read({ withVolumes: leavingNodes(update).length > 0 });
     const attempt = nextAttempt(update);
     requireOwnership(update, attempt.follows, live);
-    if (live.api === "live" && before.kubernetesVersion !== after.kubernetesVersion && !isRestored(before, after)) {
+    const isUpgrade = before.kubernetesVersion !== after.kubernetesVersion || newContainerd(update) !== undefined;
+    if (live.api === "live" && isUpgrade && !isRestored(before, after)) {
         await approveUpgrade(update, cluster);
     }
     for (const line of [...approveDeletions(update, live, cluster.isPreview), ...repeatWarnings(update)]) {
@@ -166,7 +168,13 @@ function repeatWarnings({ before, after }: Transition): string[] {
           ];
 }
 
-async function approveUpgrade({ before, after }: Transition, cluster: ClusterLink): Promise<void> {
+function newContainerd({ before, after }: Transition): string | undefined {
+    const { containerd } = versionsOf(after);
+    return containerd === versionsOf(before).containerd ? undefined : containerd;
+}
+
+async function approveUpgrade(update: Transition, cluster: ClusterLink): Promise<void> {
+    const { before, after } = update;
     const read: ReadApi = async (paths) => {
         const { api, bodies = [] } = await cluster.read({ paths });
         if (api !== "live") {
@@ -174,7 +182,7 @@ async function approveUpgrade({ before, after }: Transition, cluster: ClusterLin
         }
         return bodies;
     };
-    const result = await checkUpgrade(read, before.kubernetesVersion, after.kubernetesVersion);
+    const result = await checkUpgrade(read, before.kubernetesVersion, after.kubernetesVersion, newContainerd(update));
     throwAll("this change", result.refusals);
     for (const line of result.warnings) {
         await cluster.warn(line);

@@ -2,9 +2,9 @@ import * as pulumi from "@pulumi/pulumi";
 import pLimit from "p-limit";
 import { admin } from "../../base/machinesInFront";
 import { throwAll } from "../../base/problems";
-import { software } from "../../base/software";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { clusterKeys } from "../../config/keys";
+import { versionsOf } from "../../config/software";
 import type { GivenPki } from "../../config/values/pki";
 import { opensslTrustAnchors } from "../loadBalancer/trustAnchors";
 import { askMachine } from "../machine/askMachine";
@@ -66,7 +66,7 @@ export async function verifyAdoption(
         machines.flatMap(({ name, problems }) => problems.map((problem) => `adoption: ${name}: ${problem}`)),
     );
     const conversions = machines.flatMap(({ name, report: { runtime, converted } }) => {
-        const isCurrent = runtime?.replace(/^containerd:\/\/v?/, "") === software.containerd;
+        const isCurrent = runtime?.replace(/^containerd:\/\/v?/, "") === versionsOf(config).containerd;
         const isUnchanged = runtime === undefined || (isCurrent && converted !== undefined);
         return isUnchanged ? [] : [[name, isCurrent ? "restart" : "drain"] as const];
     });

@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import { versionIn } from "../../base/overrides";
 import type { Pool } from "../../config/pools";
 import { clientValues } from "../etcd/steps";
 import type { NodeContext } from "../node/context";
@@ -59,10 +60,10 @@ export function declareSize(
     );
 }
 
-/** Checks the preconditions of an upgrade before any node is upgraded. Runs when the Kubernetes version changes. */
+/** Checks the preconditions of an upgrade before any node is upgraded. Runs when a version changes. */
 export function upgradeGate(
     name: string,
-    { admin, adminKubeconfig, clusterConfiguration: { kubernetesVersion }, pki, etcdEndpoints }: NodeContext,
+    { admin, adminKubeconfig, clusterConfiguration: { kubernetesVersion }, pki, etcdEndpoints, software }: NodeContext,
     opts: pulumi.CustomResourceOptions,
 ): RemoteScript {
     return new RemoteScript(
@@ -73,6 +74,7 @@ export function upgradeGate(
             values: {
                 NODE: "the cluster",
                 KUBERNETES_VERSION: kubernetesVersion,
+                CONTAINERD_VERSION: versionIn(software, "containerd") ?? "",
                 ETCD_MINIMUM: partsOf(kubernetesVersion).etcdMinimum,
                 KUBECONFIG_TEXT: adminKubeconfig,
                 ...(etcdEndpoints === undefined ? {} : clientValues(pki, etcdEndpoints)),

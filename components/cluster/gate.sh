@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Checks that the cluster can be upgraded: all nodes are Ready, and etcd is healthy and new enough.
-: "${KUBERNETES_VERSION:?}" "${ETCD_MINIMUM:?}"
+# CONTAINERD_VERSION is empty unless the key `software` sets it.
+: "${CONTAINERD_VERSION?}" "${KUBERNETES_VERSION:?}" "${ETCD_MINIMUM:?}"
 
 main() {
   one_at_a_time
@@ -72,12 +73,15 @@ refuse_skipped_minor() {
       "set kubernetesVersion to a release of 1.$((oldest + 1)), and run \`pulumi up\` without --target"
 }
 
-# Whether any kubelet runs a version other than KUBERNETES_VERSION. This check is needed because Pulumi also reruns the
+# Whether any kubelet or containerd has to change its version. This check is needed because Pulumi also reruns the
 # script without an upgrade, for example when replacing the load balancer changes the SSH connection.
 is_upgrade() {
   local versions
   versions=$(kubectl get nodes --output jsonpath='{range .items[*]}{.status.nodeInfo.kubeletVersion}{"\n"}{end}') || return 0
-  grep --invert-match --line-regexp --fixed-strings --quiet "v$KUBERNETES_VERSION" <<<"$versions"
+  grep --invert-match --line-regexp --fixed-strings --quiet "v$KUBERNETES_VERSION" <<<"$versions" && return
+  [[ -n $CONTAINERD_VERSION ]] || return 1
+  versions=$(kubectl get nodes --output jsonpath='{range .items[*]}{.status.nodeInfo.containerRuntimeVersion}{"\n"}{end}') || return 0
+  grep --invert-match --line-regexp --extended-regexp --quiet "containerd://(v?$CONTAINERD_VERSION|Unknown)" <<<"$versions"
 }
 
 all_are_ready() {

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { BuiltInAddon } from "../../base/addonSoftware";
-import { acceptsPods, builtInAddons, ingressCapacity } from "../../config/addons";
+import { acceptsPods, builtInAddons, ingressCapacity, traefikImageOf } from "../../config/addons";
 import { traefik } from "../../config/values/traefik";
 import { removeOtherReleases } from "../addons/releases/operations";
 import { ReleaseAddon, type ReleaseAddonArgs, releaseStep } from "../addons/releases/releaseAddon";
@@ -57,20 +57,25 @@ function builtInRelease(name: BuiltInAddon, { config, platform }: PhaseArgs): Re
         case "gateway-api":
             return gatewayApiRelease;
         case "local-path":
-            return localPathRelease;
+            return localPathRelease(config.software);
         case "metallb":
-            return metallbRelease(config.loadBalancerAddresses ?? [], acceptsPods(config.controlPlaneTaints));
+            return metallbRelease(
+                config.loadBalancerAddresses ?? [],
+                acceptsPods(config.controlPlaneTaints),
+                config.software,
+            );
         case "traefik": {
-            const {
-                image,
-                flags,
-                address,
-                replicas = Math.min(2, ingressCapacity(config)),
-            } = config.traefik ?? traefik({});
+            const { flags, address, replicas = Math.min(2, ingressCapacity(config)) } = config.traefik ?? traefik({});
             // A terminating Traefik pod must keep serving until the load balancer's health check takes it out of
             // rotation. This stack's HAProxy checks every second. Other load balancers need more time.
             const drainSeconds = platform.loadBalancers.length > 0 ? 8 : 30;
-            const settings = { image, flags, replicas, drainSeconds, hasGatewayApi: config.gatewayApi === true };
+            const settings = {
+                image: traefikImageOf(config),
+                flags,
+                replicas,
+                drainSeconds,
+                hasGatewayApi: config.gatewayApi === true,
+            };
             return (
                 platform.ingress?.apply((front) =>
                     traefikRelease({ ...settings, address: address ?? front.address, proxies: front.proxies }),

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterConfig } from "../../config/clusterConfig";
+import { versionsOf } from "../../config/software";
 import type { EtcdSnapshots } from "../../config/values/snapshots";
 import type { ExtraArgs } from "../../config/values/readers";
 import { backupValues } from "./backup";
@@ -11,7 +12,10 @@ import { partsOf } from "../../base/software";
 
 /** The cluster settings that external etcd needs. */
 export interface EtcdContext extends Downloads {
-    readonly clusterConfiguration: Pick<ClusterConfig, "kubernetesVersion" | "etcdExtraArgs" | "etcdCertSANs">;
+    readonly clusterConfiguration: Pick<
+        ClusterConfig,
+        "kubernetesVersion" | "software" | "etcdExtraArgs" | "etcdCertSANs"
+    >;
     readonly etcdSnapshots: EtcdSnapshots;
     /** Certificates are renewed this many days before they expire. */
     readonly renewCertificatesBefore: number;
@@ -57,12 +61,12 @@ export function clientUrls(machines: readonly Machine[]): pulumi.Output<string[]
 
 /** An etcd member's settings as Pulumi inputs, so that a preview shows which of them change. */
 export function describe({ machine, context }: MemberArgs): pulumi.Inputs {
-    const { kubernetesVersion, etcdExtraArgs, etcdCertSANs } = context.clusterConfiguration;
+    const { kubernetesVersion, software, etcdExtraArgs, etcdCertSANs } = context.clusterConfiguration;
     return {
         ...(etcdCertSANs === undefined ? {} : { etcdCertSANs }),
         role: machine.role,
         address: machine.address,
-        etcdVersion: partsOf(kubernetesVersion).etcdRelease,
+        etcdVersion: versionsOf({ kubernetesVersion, software, etcd: "external" }).etcd,
         flags: machine.address.apply((address) => etcdFlags(machine.name, address, etcdExtraArgs)),
     };
 }

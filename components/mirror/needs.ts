@@ -1,3 +1,4 @@
+import { overrideDownloads, overrideImages } from "../../base/overrides";
 import { ciliumDownloads } from "../../base/cilium";
 import { inRepository } from "../../base/imageRepository";
 import {
@@ -42,7 +43,7 @@ export function neededFiles(config: ClusterConfig, architectures: readonly Archi
     const ofPlatform = platforms[config.platform].software?.(config).downloads ?? [];
     const ofCilium = config.cni === "cilium" ? ciliumDownloads(config.ciliumChart) : [];
     const lines = [...downloadLines(config.kubernetesVersion), ...ofPlatform, ...ofCilium, ...addonDownloads(config)];
-    return parseDownloads(lines, architectures).filter(
+    return parseDownloads(overrideDownloads(lines, config.software), architectures).filter(
         ({ path }, index, all) => all.findIndex((other) => other.path === path) === index,
     );
 }
@@ -64,7 +65,8 @@ export function architecturesOf(config: ClusterConfig, paths: readonly string[])
 
 /** The images that a cluster pulls. Images that appear only in a patch, a chart or a manifest are not included. */
 export function neededImages(config: ClusterConfig): NeededImage[] {
-    const ofKubeadm = nodeImages(config.kubernetesVersion, "control-plane");
+    const overridden = (name: string): string => overrideImages(name, config.software);
+    const ofKubeadm = nodeImages(config.kubernetesVersion, "control-plane").map(overridden);
     const names = [
         ...ofKubeadm
             .filter((name) => config.etcd === "stacked" || !name.includes("/etcd:"))
@@ -73,9 +75,8 @@ export function neededImages(config: ClusterConfig): NeededImage[] {
         ...(config.cni === "flannel" && config.networkPolicies === "enforced" ? [networkPoliciesImage] : []),
         ...(config.metricsServer === "installed" ? [metricsServerImage] : []),
         ...(platforms[config.platform].software?.(config).images ?? []),
-        ...addonImages(config),
     ];
-    return names.map((name) => {
+    return [...names.map(overridden), ...addonImages(config)].map((name) => {
         const pulledAs = ofKubeadm.includes(name) ? inRepository(name, config.imageRepository) : name;
         const [, registry = "", repository = "", tag = "", digest] =
             /^([^/]+)\/([^:]+):([^@]+)(?:@(.+))?$/.exec(pulledAs) ?? [];

@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import { overrideDownloads, type Overrides } from "../../base/overrides";
 import { addonImages } from "../../config/addons";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import type { RegistryCas } from "../../config/values/registryCas";
@@ -45,6 +46,7 @@ export interface NodeContext extends Downloads {
     /** Version of the newest encryption key for Secrets; 0 without encryption. */
     readonly encryptionKeyVersion: number;
     readonly cni: string;
+    readonly software: Overrides | undefined;
     /** The images of the optional addons. */
     readonly addonImages: readonly string[];
     readonly allowCgroupV1: boolean;
@@ -173,6 +175,7 @@ export function joiningContext(
         controlPlaneFiles: config.controlPlaneFiles,
         encryptionKeyVersion: config.encryptionKeyVersion ?? 0,
         cni: config.cni,
+        software: config.software,
         addonImages: addonImages(config),
         allowCgroupV1: config.allowCgroupV1,
         sysctls: config.sysctls ?? {},
@@ -186,7 +189,7 @@ export function joiningContext(
         mirror: platform.mirror ?? config.mirror ?? "",
         httpProxy: proxyOf(config),
         mirrorStays: platform.mirror !== undefined,
-        downloads: downloadLines(config.kubernetesVersion),
+        downloads: overrideDownloads(downloadLines(config.kubernetesVersion), config.software),
         kubeletArgs: platform.kubeletArgs ?? {},
         kubeletFlags: kubeletFlagsOf(config),
         credentialProvider: platform.credentialProvider,

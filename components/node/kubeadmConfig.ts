@@ -1,3 +1,4 @@
+import { etcdTagIn } from "../../base/overrides";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import type { ExtraArgs } from "../../config/values/readers";
 import type { StaticPod } from "../../config/values/staticPods";
@@ -25,6 +26,7 @@ export interface ClusterConfigurationArgs extends Pick<
     | "extraEnvs"
     | "kubeProxyMode"
     | "keyAlgorithm"
+    | "software"
 > {
     /** `host:port` of the load balancer. */
     readonly controlPlaneEndpoint: string;
@@ -125,7 +127,7 @@ function extraVolumesAndEnvs(
 function etcd(args: ClusterConfigurationArgs): Record<string, unknown> {
     const { kubernetesVersion, etcdEndpoints, etcdExtraArgs, etcdCertSANs: names = [] } = args;
     const sans = names.length === 0 ? {} : { serverCertSANs: [...names], peerCertSANs: [...names] };
-    const imageTag = partsOf(kubernetesVersion).etcdImage;
+    const imageTag = etcdTagIn(args.software) ?? partsOf(kubernetesVersion).etcdImage;
     return etcdEndpoints === undefined
         ? { local: { dataDir: "/var/lib/etcd", imageTag, extraArgs: argList(etcdExtraArgs), ...sans } }
         : {

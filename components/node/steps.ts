@@ -1,9 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
+import { overrideDownloads, overrideImages } from "../../base/overrides";
 import { isDualStack } from "../../base/subnet";
 import { clusterAddresses } from "../../config/proxy";
 import { endpointParts } from "../../config/rules/addresses";
 import { lastValue } from "../../config/kubeletFlags";
 import { goBoolean } from "../../config/values/goSyntax";
+import { versionsOf } from "../../config/software";
 import { hostFolder } from "../../config/staticPodFiles";
 import { backupValues, noBackup } from "../etcd/backup";
 import { containerdValues, loginSettings, proxyEnvironment } from "./containerd";
@@ -15,7 +17,7 @@ import { nodeNameOf } from "../machine/machine";
 import { mirrorValues } from "./registryMirrors";
 import { servingFiles, servingPatch } from "./serving";
 import type { Values } from "../machine/remoteScript";
-import { flannelImages, metricsServerImage, networkPoliciesImage, nodeImages, software } from "../../base/software";
+import { flannelImages, metricsServerImage, networkPoliciesImage, nodeImages } from "../../base/software";
 
 /**
  * The file name of a pool's kubelet patch. kubeadm applies patches in name order, so a user's patch named
@@ -72,7 +74,7 @@ export function prepareValues({
             downloads: [
                 // Workers do not need the etcd binaries.
                 ...context.downloads.filter((line) => role !== "worker" || !line.startsWith("etcd ")),
-                ...(context.credentialProvider?.downloads ?? []),
+                ...overrideDownloads(context.credentialProvider?.downloads ?? [], context.software),
             ],
         }),
         IMAGES: imagesOf({ role, context }),
@@ -190,11 +192,16 @@ function imagesOf({ role, context }: Pick<JoiningArgs, "role" | "context">): str
     const { kubernetesVersion, imageRepository } = context.clusterConfiguration;
     const images = imageRepository === undefined ? nodeImages(kubernetesVersion, role) : [];
     const network = context.cni === "flannel" ? [...flannelImages, networkPoliciesImage] : [];
-    return [...images, ...network, metricsServerImage, ...context.addonImages];
+    const own = [...images, ...network, metricsServerImage].map((image) => overrideImages(image, context.software));
+    // The mirror of platform `local` is filled by `docker save`, which loses digests. Nodes pull such images.
+    return [...own, ...context.addonImages].filter((image) => !(context.mirrorStays && image.includes("@")));
 }
 
 function versions({ clusterConfiguration }: NodeContext): Values {
-    return { KUBERNETES_VERSION: clusterConfiguration.kubernetesVersion, CONTAINERD_VERSION: software.containerd };
+    return {
+        KUBERNETES_VERSION: clusterConfiguration.kubernetesVersion,
+        CONTAINERD_VERSION: versionsOf(clusterConfiguration).containerd,
+    };
 }
 
 export function settleValues(args: NodeArgs): Values {

@@ -1,10 +1,9 @@
-import { traefikImage } from "../../base/addonSoftware";
 import { isHost } from "../../base/names";
 import { imageName } from "./imageName";
 import { host, type Json, mapWith, optionalField, quoted, textMap, wholeNumber } from "./readers";
 
 export interface TraefikSettings {
-    readonly image: string;
+    readonly image: string | undefined;
     readonly replicas: number | undefined;
     /** The IP address or DNS name shown in the status of Ingresses and Gateways. */
     readonly address: string | undefined;
@@ -17,7 +16,7 @@ export interface TraefikSettings {
 export function traefik(value: Json): TraefikSettings {
     const fields = mapWith("the valid fields are", ["replicas", "flags", "image", "address", "maxConnections"], value);
     return {
-        image: optionalField(fields, "image", imageName) ?? traefikImage,
+        image: optionalField(fields, "image", imageName),
         replicas: optionalField(fields, "replicas", positive),
         address: optionalField(fields, "address", address),
         maxConnections: optionalField(fields, "maxConnections", positive) ?? 2000,

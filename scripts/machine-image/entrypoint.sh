@@ -16,14 +16,23 @@ mount -o remount,rw /sys/fs/cgroup 2>/dev/null || true
 mount --make-rshared /
 
 # Add a default route. kubeadm, the kubelet and flannel look for one, and packets to a Service IP need a route before
-# they are DNATed. The gateway is an unused address, because this Docker network has no outside access.
+# they are DNATed. Without egress, and for IPv6, the gateway is an unused address.
 device=$(ip -4 -oneline address | awk -v own="$ADDRESS/" 'index($4, own) == 1 {print $2}')
 nobody=${ADDRESS%.*}.254
-ip route replace default via "$nobody" dev "$device"
+[[ ${INTERNET:-} == true ]] || ip route replace default via "$nobody" dev "$device"
 [[ -z ${IPV6_ADDRESS:-} ]] || ip -6 route replace default via "${IPV6_ADDRESS%:*}:fffe" dev "$device"
 
 # Replace Docker's DNS resolver with the unused address, because pods cannot reach the resolver's loopback address.
 echo "nameserver $nobody" >/etc/resolv.conf
+if [[ ${INTERNET:-} == true ]]; then
+  # Forward that address to Docker's resolver, which listens on random ports and asks this computer's name servers.
+  rules=$(ss --listening --tcp --udp --numeric --no-header src 127.0.0.11 |
+    awk -v address="$nobody" '{print "ip daddr", address, $1, "dport 53 dnat to", $5 ";"}')
+  echo 1 >/proc/sys/net/ipv4/conf/all/route_localnet
+  for hook in prerouting output; do
+    nft --file - <<<"table ip resolver { chain $hook { type nat hook $hook priority -100; $rules }; }"
+  done
+fi
 
 # Let the kernel delay timers by up to 5 ms to batch wakeups. This saves a quarter of an idle cluster's CPU time.
 echo 5000000 >/proc/self/timerslack_ns || true

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
+import { recommended } from "../../base/overrides";
 import { kubernetesMinors } from "../../base/kubernetes";
 import { downloads, nodeImages, partsOf, software } from "../../base/software";
 
@@ -98,8 +99,9 @@ describe("the software that offline/ builds", () => {
             Array.from(script.matchAll(/\b([a-z_]+)=([0-9][\w.-]*)/g), ([, name, version]) => [name, version]),
         );
 
-        assert.equal(built.get("containerd"), software.containerd);
-        assert.equal(built.get("runc"), software.runc);
+        for (const name of ["containerd", "runc"] as const) {
+            assert.ok(script.includes(`${name}s=(${software[name]} ${recommended[name]})`), name);
+        }
         assert.equal(built.get("cni_plugins"), software.cniPlugins);
         assert.equal(built.get("flannel"), software.flannel);
         assert.equal(built.get("flannel_cni_plugin"), software.flannelCniPlugin);

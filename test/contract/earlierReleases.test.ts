@@ -4,6 +4,7 @@ import { reviewOf } from "../../cli/review/review";
 import { text } from "../../cli/review/text";
 import { EventLog } from "../e2e/support/events";
 import {
+    fifthFormatRelease,
     firstRelease,
     fourthFormatRelease,
     lastRelease,
@@ -23,6 +24,7 @@ const releases = [
     { commit: thirdFormatRelease, updates: "dev-state-record" },
     { commit: fourthFormatRelease, gains: "dev-state-claim", updates: "dev-state-record" },
     { commit: lastRelease, gains: "dev-state-claim", updates: "dev-state-record" },
+    { commit: fifthFormatRelease, updates: "dev-state-record" },
 ];
 
 /** Resources of a worker that the pool's rollout has superseded. Deleting them runs nothing. */

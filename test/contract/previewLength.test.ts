@@ -23,7 +23,7 @@ describe("one API server flag on 3 control planes and 2 workers", function () {
             stack.remove();
         });
 
-        for (const [limit, ...flags] of [[130], [64, "--suppress-outputs"]] as const) {
+        for (const [limit, ...flags] of [[138], [64, "--suppress-outputs"]] as const) {
             it(`takes at most ${limit} lines of ${["preview --diff", ...flags].join(" ")}`, () => {
                 // The number of progress lines depends on the speed of the computer.
                 const diff = stack.diff(flag, ...flags).replaceAll(/^@ previewing .*\n/gm, "");

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { overrideImages, recommended } from "../../base/overrides";
 import { type AddonSoftware, addonSoftware, busyboxImage, helmDownloads, traefikImage } from "../../base/addonSoftware";
 import { type FakeBuilder, fakeBuilder } from "../support/fakeBuilder";
 
@@ -55,7 +56,11 @@ describe("build-addon.sh", () => {
         assert.match(first.stderr, /contains Traefik 3\.7\.1, which lacks security fixes/);
         const archives = software.flatMap(({ images }) => images.map((image) => `images/${image}.tar`));
         const listed = builder.lines("cache/mirror/SHA256SUMS").map((line) => line.split("  ")[1]);
-        assert.deepEqual(listed.sort(), [helm, ...manifests, ...archives].sort());
+        const newer = [
+            helm.replace(/[\d.]{5,}/, recommended.helm),
+            `images/${overrideImages(traefikImage, recommended)}.tar`,
+        ];
+        assert.deepEqual(listed.sort(), [helm, ...newer, ...manifests, ...archives].sort());
         assert.match(members(helm), /^linux-amd64\/helm$/m);
         assert.match(members(`images/${traefikImage}.tar`), /^offline-build$/m);
         assert.deepEqual([second.status, second.stderr], [0, ""]);

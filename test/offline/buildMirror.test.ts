@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { statSync } from "node:fs";
-import { downloads, flannelImages, metricsServerImage, networkPoliciesImage, nodeImages } from "../../base/software";
+import { recommended } from "../../base/overrides";
+import { partsOf } from "../../base/software";
+import { imagePath } from "../../cli/setup/mirrorFolder";
+import { kubernetesSoftware } from "../../cli/setup/softwareList";
 import { type FakeBuilder, fakeBuilder } from "../support/fakeBuilder";
 import type { Run } from "../support/fakeNode";
 
@@ -65,6 +68,7 @@ describe("build-mirror.sh for one version after another", () => {
             "cni-flannel-0.9.1",
             "cni-plugins-1.9.1",
             "containerd-2.3.7",
+            "containerd-2.3.8",
             "coredns-1.14.6",
             "etcd-3.7.3",
             "flannel-0.28.9",
@@ -72,6 +76,7 @@ describe("build-mirror.sh for one version after another", () => {
             "kubernetes-1.37.1",
             "metrics-server-0.9.0",
             "runc-1.4.3",
+            "runc-1.4.5",
         ]);
         assert.deepEqual(builder.lines("builds"), ["coredns-1.14.2", "etcd-3.6.14", "kubernetes-1.36.4"]);
         assert.equal(statSync(builder.path(runc)).ino, runcOfFirst);
@@ -86,11 +91,9 @@ describe("build-mirror.sh for one version after another", () => {
 
 /** The paths that the mirror should contain for a version. */
 function filesOf(version: string): string[] {
-    const images = [
-        ...nodeImages(version, "control-plane"),
-        ...flannelImages,
-        networkPoliciesImage,
-        metricsServerImage,
-    ];
-    return [...downloads(version, "amd64").map(({ path }) => path), ...images.map((image) => `images/${image}.tar`)];
+    const { files, images } = kubernetesSoftware(version, "amd64", [
+        {},
+        { ...recommended, etcd: partsOf(version).etcdRelease },
+    ]);
+    return [...files.map(({ path }) => path), ...images.map(imagePath)];
 }

@@ -2,13 +2,15 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { chmodSync, rmSync, statSync } from "node:fs";
 import { defaultKubernetes } from "../../base/kubernetes";
-import { downloads, flannelImages, metricsServerImage, networkPoliciesImage, nodeImages } from "../../base/software";
+import { recommended } from "../../base/overrides";
+import { kubernetesSoftware } from "../../cli/setup/softwareList";
 import { downloadTarget } from "../../cli/setup/system";
 import { type FakeBuilder, fakeBuilder } from "../support/fakeBuilder";
 
 describe("download-mirror.sh", () => {
     const { architecture } = downloadTarget();
-    const paths = downloads(defaultKubernetes, architecture).map(({ path }) => path);
+    const { files: downloads, images } = kubernetesSoftware(defaultKubernetes, architecture, [{}, recommended]);
+    const paths = downloads.map(({ path }) => path);
     const kubelet = `dl.k8s.io/release/v${defaultKubernetes}/bin/linux/${architecture}/kubelet`;
     let builder: FakeBuilder;
 
@@ -32,12 +34,6 @@ describe("download-mirror.sh", () => {
     });
 
     it("copies another mirror's images, one file each", () => {
-        const images = [
-            ...nodeImages(defaultKubernetes, "control-plane"),
-            ...flannelImages,
-            networkPoliciesImage,
-            metricsServerImage,
-        ];
         const files = [...paths, ...images.map((image) => `images/${image}.tar`)];
         publish(files);
         builder.write("site/SHA256SUMS", files.map((path) => `${sha256(path)}  ${path}\n`).join(""));

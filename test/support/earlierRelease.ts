@@ -15,6 +15,8 @@ export const thirdFormatRelease = "e53b132";
 export const fourthFormatRelease = "09a46dd";
 /** Version 0.2.0, with format 4. */
 export const lastRelease = "f1643023";
+/** The last commit with format 5. */
+export const fifthFormatRelease = "8b12ed45";
 
 /** Extracts a commit into a new folder. Skips the hook's suite if this clone lacks the commit. */
 export function programOf(commit: string, hook: Mocha.Context): string {

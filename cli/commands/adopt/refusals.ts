@@ -1,4 +1,4 @@
-import { findMinor } from "../../../base/kubernetes";
+import { defaultOverrides, versionsOf } from "../../../config/software";
 import { loadBalancer } from "../../../base/machinesInFront";
 import { apiServerPort } from "../../../base/ports";
 import { isDualStack } from "../../../base/subnet";
@@ -125,10 +125,9 @@ function nodeRefusals(seen: Seen, machine: SeenMachine): string[] {
 function controlPlaneRefusals(seen: Seen, machine: SeenMachine): string[] {
     const [etcd, apiServer] = [staticPod(machine, "etcd"), staticPod(machine, "kube-apiserver")];
     const release = (tag = ""): string => /\d+\.\d+\.\d+/.exec(tag)?.[0] ?? "";
-    const [running, ours] = [
-        release(etcd.tag),
-        release(findMinor(textAt(seen.cluster, "kubernetesVersion"))?.etcdImage),
-    ];
+    const kubernetesVersion = textAt(seen.cluster, "kubernetesVersion");
+    const running = release(etcd.tag);
+    const ours = versionsOf({ kubernetesVersion, software: defaultOverrides(kubernetesVersion) }).etcd;
     const hasEtcd = etcd.hostPaths.length > 0;
     const name = textAt(nodeOf(seen, machine), "metadata.name");
     const advertised = ["advertise-address", "secure-port"].map((flag) => lastValue(apiServer.flags, flag)).join(":");

@@ -1,8 +1,9 @@
 import { createReadStream } from "node:fs";
 import { join } from "node:path";
 import { execa } from "execa";
-import { partsOf } from "../../../base/software";
+import type { Overrides } from "../../../base/overrides";
 import { readScript } from "../../../components/machine/script";
+import { versionsOf } from "../../../config/software";
 import { ensureDocker } from "../../setup/docker";
 import { prepareMachines } from "../../setup/platform";
 import { chooseSource } from "../../setup/source";
@@ -19,8 +20,10 @@ export async function runDrill(
     const summary = summarizeCluster(stack, cluster);
     const source = await chooseSource(summary);
     await ensureDocker();
-    await prepareMachines(source, [summary.kubernetesVersion]);
-    const args = drillArguments(summary.kubernetesVersion, cluster.facts.serviceSubnet ?? "", kubectl);
+    // An offline build has only the usual etcd, which reads the snapshots of every patch release.
+    const software = source.mode === "offline" ? {} : (cluster.facts.software ?? {});
+    await prepareMachines(source, [summary.kubernetesVersion], undefined, software);
+    const args = drillArguments(summary.kubernetesVersion, cluster.facts.serviceSubnet ?? "", kubectl, software);
     const { exitCode } = await execa("docker", args, {
         input: createReadStream(file),
         stdout: "inherit",
@@ -34,11 +37,16 @@ export async function runDrill(
  * The `docker` arguments for a test restore. The container has no network and no privileges, and its output is not
  * logged.
  */
-export function drillArguments(version: string, serviceSubnet: string, kubectl: readonly string[]): string[] {
+export function drillArguments(
+    version: string,
+    serviceSubnet: string,
+    kubectl: readonly string[],
+    software?: Overrides,
+): string[] {
     const variables = {
         KUBERNETES_VERSION: version,
         SERVICE_SUBNET: serviceSubnet,
-        ETCD_RELEASE: partsOf(version).etcdRelease,
+        ETCD_RELEASE: versionsOf({ kubernetesVersion: version, etcd: "external", software }).etcd,
     };
     return [
         ...["run", "--rm", "--interactive", "--network", "none", "--cap-drop", "ALL"],

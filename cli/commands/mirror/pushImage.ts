@@ -1,6 +1,5 @@
 import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { traefikImage } from "../../../base/addonSoftware";
 import { checksumFile } from "../../../components/mirror/checksums";
 import { imagePath, isIntact, isOfflineBuild } from "../../setup/mirrorFolder";
 import type { NeededImage } from "../../../components/mirror/needs";
@@ -23,7 +22,7 @@ export async function pushImage(
     const { api, ca, login } = registry;
     await withFolder(async (folder) => {
         const archive = from === undefined ? undefined : await linkArchive(from, image, folder);
-        if (archive !== undefined && image.name === traefikImage && (await isOfflineBuild(archive))) {
+        if (archive !== undefined && image.name.includes("/traefik:") && (await isOfflineBuild(archive))) {
             throw new Error(
                 "the --from folder has an older Traefik from an offline build, which lacks security fixes; replace it with scripts/download-mirror.sh --addons, or omit --from to pull the official image",
             );

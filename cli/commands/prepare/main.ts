@@ -5,7 +5,7 @@ import { localMirror } from "../../setup/mirrorFolder";
 import { planWork } from "../../setup/plan";
 import { prepareMachines, preparePlatform } from "../../setup/platform";
 import { withProgress } from "../../setup/progress";
-import { kubernetesSoftware, softwareList, versionOrDefault } from "../../setup/softwareList";
+import { kubernetesSoftware, overridesOf, softwareList, versionOrDefault } from "../../setup/softwareList";
 import { announceSource, chooseSource } from "../../setup/source";
 import type { SourceOptions } from "../../setup/sourceOptions";
 import { downloadTarget } from "../../setup/system";
@@ -32,19 +32,23 @@ export async function prepare(
 ): Promise<number> {
     const { kubernetes = [], listSoftware } = options;
     const version = versionOrDefault(kubernetes[0] ?? "");
-    const ofAddons = (architecture: Architecture) => softwareOfAddons(readSummary(stack, ""), architecture);
+    const summary = readSummary(stack, "");
+    // A mirror may serve running clusters, which have the baseline, as well as new ones.
+    const choices = [{}, overridesOf({ ...summary, kubernetesVersion: version })];
+    const ofAddons = (architecture: Architecture) => softwareOfAddons(summary, architecture, choices);
     if (listSoftware !== undefined) {
-        console.log(softwareList(options.addons ? ofAddons(listSoftware) : kubernetesSoftware(version, listSoftware)));
+        console.log(
+            softwareList(options.addons ? ofAddons(listSoftware) : kubernetesSoftware(version, listSoftware, choices)),
+        );
         return 0;
     }
     if (options.download) {
         await (options.addons
             ? downloadAddons(ofAddons(downloadTarget().architecture))
-            : downloadKubernetes(version, options.withoutImages !== true));
+            : downloadKubernetes(version, choices, options.withoutImages !== true));
         console.log(localMirror());
         return 0;
     }
-    const summary = readSummary(stack, "");
     const source = await chooseSource(summary, options.source);
     announceSource(source, summary);
     await withProgress((await planWork(source, summary)).work, async () => {

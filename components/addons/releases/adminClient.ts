@@ -1,6 +1,7 @@
 import { setTimeout } from "node:timers/promises";
 import { gunzipSync } from "node:zlib";
 import * as pulumi from "@pulumi/pulumi";
+import { overrideDownloads, type Overrides } from "../../../base/overrides";
 import { fileDownloads, helmDownloads, type PinnedFile } from "../../../base/addonSoftware";
 import { yamlDocument } from "../../../base/yamlDocument";
 import { type Downloads, downloadValues } from "../../machine/downloads";
@@ -36,6 +37,7 @@ export interface AdminClient {
 }
 
 export interface AdminAccess extends Downloads {
+    readonly software: Overrides | undefined;
     readonly admin: Machine;
     readonly adminKubeconfig: pulumi.Output<string>;
 }
@@ -70,7 +72,10 @@ export function adminClient(
         // share one lock and download one at a time.
         NODE: admin.name,
         PINS: files.map(({ sha256 }) => sha256),
-        ...downloadValues({ ...access, downloads: [...helmDownloads, ...fileDownloads(files)] }),
+        ...downloadValues({
+            ...access,
+            downloads: [...overrideDownloads(helmDownloads, access.software), ...fileDownloads(files)],
+        }),
     });
     return {
         kubectl,

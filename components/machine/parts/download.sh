@@ -19,12 +19,13 @@ architecture() {
 }
 
 # checksum NAME: prints the expected SHA-256. With a mirror, it comes from the mirror's SHA256SUMS. Otherwise it is the
-# checksum pinned in DOWNLOADS. If none is pinned, the upstream checksum file is used.
+# checksum pinned in DOWNLOADS. If none is pinned, the upstream checksum file is used. A checksum from the key
+# `software` always wins.
 checksum() {
   local path pinned publisher sums=/run/pulumi-kubeadm.sums
   path=$(download "$1")
   read -r pinned publisher < <(printf '%s\n' "${DOWNLOADS[@]}" | awk -v path="$path" '$3 == path {print $4, $5}')
-  if [[ -z $MIRROR && $pinned != - ]]; then
+  if [[ $publisher == pinned || -z $MIRROR && $pinned != - ]]; then
     echo "$pinned"
     return
   fi

@@ -7,6 +7,7 @@ import { differs, type PlatformChanges, type PlatformFacts } from "../platformDe
 /** Settings of the `local` platform, saved as a stack output so that the next `pulumi up` can detect changes. */
 export interface LocalFacts extends PlatformFacts {
     readonly localSubnet?: string;
+    readonly localInternet?: true;
     readonly localApiPort?: number;
     readonly localSshPort?: number;
     /** The localhost ports for HTTP and HTTPS ingress traffic; undefined if ingress is off. */
@@ -21,6 +22,7 @@ export function localFacts(config: ClusterConfig): LocalFacts {
     const sizes = poolsOf(config).flatMap(({ nodes, size }) => nodes.map((name) => [name, sizeText(size)] as const));
     return {
         localSubnet,
+        ...(config.localInternet === false ? {} : { localInternet: true }),
         localApiPort,
         ...(localSshPort === undefined ? {} : { localSshPort }),
         ...(localLoadBalancers === 2 ? { localLoadBalancers } : {}),
@@ -47,6 +49,11 @@ export function localChanges(before: LocalFacts, after: LocalFacts): PlatformCha
     return {
         balancerKeys: portKeys.length === 0 ? [] : [portKeys.join(", ")],
         refusals: [
+            ...(before.localInternet === after.localInternet
+                ? []
+                : [
+                      `localInternet: cannot become ${String(after.localInternet ?? false)} while the cluster runs, because Docker cannot change a network; remove the key, or delete the cluster and all its data with npm stop, then create a new one`,
+                  ]),
             ...(more < 0
                 ? [
                       "localLoadBalancers: cannot go from 2 load balancers to 1 while the cluster runs; keep 2, or delete the cluster and all its data with npm stop, then create a new one",

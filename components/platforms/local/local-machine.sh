@@ -8,19 +8,21 @@ container=$CLUSTER-$NODE
 mirror=${PULUMI_KUBEADM_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/pulumi-kubeadm}/mirror
 
 main() {
+  local internet
   remove_container
   if [[ ${1:-} == delete ]]; then
     return
   fi
   docker image inspect "$IMAGE" >/dev/null 2>&1 ||
     fail "there is no image $IMAGE" "this computer was not prepared for local clusters" "run \`npm start\`, which prepares it"
+  internet=$(docker network inspect --format '{{not .Internal}}' "$CLUSTER")
   create_container
-  if [[ -n $PUBLISH ]]; then
+  if [[ -n $PUBLISH && $internet != true ]]; then
     docker network connect "$CLUSTER-published" "$container"
   fi
   docker start "$container" >/dev/null ||
     fail "the container did not start" "see Docker's output above" "free the port or address that Docker reports as in use"
-  docker exec --interactive "$container" bash -s <<<"$(keys_script)"
+  docker exec --interactive "$container" bash -s <<<"$(proxy_script && keys_script)"
   # Print the container id. A new id tells dependent Pulumi resources that the machine was replaced.
   docker inspect --format '{{.Id}}' "$container"
 }
@@ -73,13 +75,37 @@ create_container() {
     flags+=(--memory "${MEMORY_MEBIBYTES}m" --memory-swap "${MEMORY_MEBIBYTES}m")
   fi
   docker create --name "$container" --hostname "$NODE" --label "pulumi-kubeadm=$CLUSTER" --restart unless-stopped \
-    --network "$CLUSTER" --ip "$ADDRESS" --env "ADDRESS=$ADDRESS" "${flags[@]}" \
+    --network "$CLUSTER" --ip "$ADDRESS" --env "ADDRESS=$ADDRESS" --env "INTERNET=$internet" "${flags[@]}" \
     --cap-add ALL --cap-drop SYS_RESOURCE --cgroupns private --device /dev/kmsg --device-cgroup-rule 'a *:* rwm' \
     --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt label=disable \
     --security-opt systempaths=unconfined \
     --sysctl net.ipv4.ip_forward=1 --tmpfs /run --tmpfs /run/lock --tmpfs /tmp \
     --volume /var --volume /lib/modules:/lib/modules:ro --volume "$mirror:/opt/mirror:ro" \
     "$IMAGE" >/dev/null
+}
+
+# Prints a script that gives this computer's HTTP proxy to containerd, unless the key httpProxy replaces it. The
+# proxy's password stays out of the Pulumi state and of Docker's arguments.
+proxy_script() {
+  local http https subnets settings
+  http=$(in_either_case http_proxy) https=$(in_either_case https_proxy)
+  [[ $internet == true && -n $http$https ]] || return 0
+  subnets=$(docker network inspect --format '{{range .IPAM.Config}}{{.Subnet}},{{end}}' "$CLUSTER")
+  settings=$(printf '%s\n' "HTTP_PROXY=$http" "HTTPS_PROXY=$https" "NO_PROXY=$subnets$(in_either_case no_proxy)" |
+    sed --regexp-extended 's/["\\]/\\&/g; s/%/%%/g; s/.*/Environment="&"/')
+  cat <<SCRIPT
+file=/etc/systemd/system/containerd.service.d/computer-proxy.conf
+install -D -m 0600 /dev/null \$file
+# On a machine, this computer's loopback address becomes the gateway's.
+gateway=\$(ip -4 route show default | cut -d ' ' -f 3)
+printf '[Service]\n%s\n' $(printf %q "$settings") | sed -E "/\"HTTP/ s#([=/@])(localhost|127[.0-9]+|\[::1\]):#\1\$gateway:#" >\$file
+SCRIPT
+}
+
+# in_either_case NAME: prints an environment variable, preferring its name in upper case.
+in_either_case() {
+  local upper=${1^^}
+  echo "${!upper:-${!1:-}}"
 }
 
 # Prints a script that installs the SSH keys in the container.

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Creates or deletes the cluster's Docker networks, which have no egress. Runs on the user's computer.
-: "${CLUSTER:?}" "${SUBNET:?}" "${IPV6_SUBNET?}"
+# Creates or deletes the cluster's Docker networks. Runs on the user's computer.
+: "${CLUSTER:?}" "${SUBNET:?}" "${IPV6_SUBNET?}" "${INTERNET:?}"
 
 # Docker cannot publish ports on an internal network, so the load balancer also joins a second network. IP masquerading
 # is disabled on that network, so it provides no internet access.
 published=$CLUSTER-published
 
 main() {
+  local mtu subnets=(--subnet "$SUBNET" ${IPV6_SUBNET:+--ipv6 --subnet "$IPV6_SUBNET"})
   remove_network "$CLUSTER"
   remove_network "$published"
   if [[ ${1:-} == delete ]]; then
@@ -15,7 +16,13 @@ main() {
   phase "creating the network $SUBNET"
   docker info >/dev/null 2>&1 ||
     fail "the Docker daemon does not answer" "Docker is not installed, not running, or not accessible to this user" "run \`npm start\`, which sets up Docker"
-  create_network "$CLUSTER" --internal --subnet "$SUBNET" ${IPV6_SUBNET:+--ipv6 --subnet "$IPV6_SUBNET"}
+  if [[ $INTERNET == true ]]; then
+    # Behind a VPN, users lower the MTU of Docker's default network, which other networks do not inherit.
+    mtu=$(docker network inspect --format '{{index .Options "com.docker.network.driver.mtu"}}' bridge 2>/dev/null) || mtu=
+    create_network "$CLUSTER" "${subnets[@]}" ${mtu:+--opt "com.docker.network.driver.mtu=$mtu"}
+    return
+  fi
+  create_network "$CLUSTER" --internal "${subnets[@]}"
   create_network "$published" --opt com.docker.network.bridge.enable_ip_masquerade=false
 }
 

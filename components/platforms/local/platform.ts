@@ -63,6 +63,7 @@ export function createLocalPlatform(
         nodes: [...etcd, ...nodes],
         clusterName: `${pulumi.getProject()}-${config.clusterName}`,
         subnet: config.localSubnet,
+        hasInternet: config.localInternet !== false,
         hasIpv6: isDualStack(config),
         apiPort: config.localApiPort,
         webPorts:
@@ -83,8 +84,10 @@ type Spec = Omit<LocalMachineSpec, "origin">;
 export interface LocalPlatformArgs {
     readonly clusterName: string;
     readonly nodes: readonly Spec[];
-    /** CIDR of the machines' Docker network, which has no egress. */
+    /** CIDR of the machines' Docker network. */
     readonly subnet: string;
+    /** Whether that network has egress. @default false */
+    readonly hasInternet?: boolean;
     /** Whether the machines also get IPv6 addresses. @default false */
     readonly hasIpv6?: boolean;
     /** Localhost port that forwards to the load balancer's port 6443. */
@@ -141,6 +144,7 @@ export class LocalPlatform extends pulumi.ComponentResource implements Platform 
                     CLUSTER: args.clusterName,
                     SUBNET: args.subnet,
                     IPV6_SUBNET: ipv6Subnet,
+                    INTERNET: args.hasInternet === true,
                 },
                 triggers: [args.subnet],
             },

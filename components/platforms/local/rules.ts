@@ -3,6 +3,8 @@ import { overlappingIpv6 } from "../../../config/rules/dualStack";
 import { loadBalancer } from "../../../base/machinesInFront";
 import { apiServerPort } from "../../../base/ports";
 import { addressAt, parseSubnet } from "../../../base/subnet";
+import { imageRepositories } from "../../../base/overrides";
+import { addonImages } from "../../../config/addons";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 import { poolsOf } from "../../../config/pools";
 import { endpointParts, endpointRules, portRules } from "../../../config/rules/addresses";
@@ -20,15 +22,36 @@ export function localRules(config: ClusterConfig): string[] {
         problem === undefined
             ? [...sizeRules(config), ...overlapRules(config), ...balancerRules(config), ...serviceAddressRules(config)]
             : [`localSubnet: ${problem}`];
-    return [...ofSubnet, ...pairRules(config), ...sshPortRules(config), ...webPortRules(config), ...cniRules(config)];
+    return [
+        ...ofSubnet,
+        ...pairRules(config),
+        ...sshPortRules(config),
+        ...webPortRules(config),
+        ...cniRules(config),
+        ...digestRules(config),
+    ];
 }
 
 function cniRules({ cni }: ClusterConfig): string[] {
     return cni === "cilium"
-        ? [
-              'cni: cilium needs images from the internet, which machines of the "local" platform cannot reach; use flannel, or the "hosts" or "aws" platform',
-          ]
+        ? ['cni: cilium is not supported on the "local" platform; use flannel, or the "hosts" or "aws" platform']
         : [];
+}
+
+/** An image with a digest cannot be preloaded, so the nodes must be able to pull it. */
+function digestRules(config: ClusterConfig): string[] {
+    if (config.localInternet !== false || Object.keys(config.registryMirrors).length > 0) {
+        return [];
+    }
+    const overridden = Object.entries(imageRepositories).map(
+        ([name, image]) => `${image}:${config.software?.[name] ?? ""}`,
+    );
+    const image = [...addonImages(config), ...overridden].find((each) => each.includes("@"));
+    return image === undefined
+        ? []
+        : [
+              `localInternet: this cluster cannot pull images, and ${image} cannot be preloaded with its digest; remove the digest`,
+          ];
 }
 
 function pairRules({ localLoadBalancers: count, localSshPort }: ClusterConfig): string[] {

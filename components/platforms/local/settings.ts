@@ -1,5 +1,5 @@
 import type { Keys } from "../../../config/key";
-import { wholeNumber, word } from "../../../config/values/readers";
+import { trueOrFalse, wholeNumber, word } from "../../../config/values/readers";
 
 /** The config keys of platform `local`. */
 export const localKeys = {
@@ -16,6 +16,16 @@ export const localKeys = {
      * interrupts the API.
      */
     localApiPort: { type: "number", read: wholeNumber, default: 16443 },
+    /**
+     * Whether the machines and pods of platform `local` reach what this computer reaches. It cannot change while the
+     * cluster runs. See [local.md](local.md#internet-access).
+     */
+    localInternet: {
+        type: "boolean",
+        read: trueOrFalse,
+        absent: "as the cluster runs, or `true` for a new cluster",
+        example: "false",
+    },
     /** Localhost port for HTTP ingress traffic on platform `local`. Changing it replaces the load balancer. */
     localHttpPort: { type: "number", read: wholeNumber, default: 18080 },
     /** Localhost port for HTTPS ingress traffic on platform `local`. Changing it replaces the load balancer. */

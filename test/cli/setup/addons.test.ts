@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { traefikImage } from "../../../base/addonSoftware";
+import { recommended } from "../../../base/overrides";
 import { addonSetup, softwareOfAddons } from "../../../cli/setup/addons";
 import { costOf } from "../../../cli/setup/costs";
 import { downloadAddons, planAddons } from "../../../cli/setup/downloadMirror";
@@ -16,6 +16,8 @@ const sha256 = (text: string) => createHash("sha256").update(text).digest("hex")
 const manifest = (text: string) =>
     `manifests: [{name: a, url: "https://example.com/a.yaml", sha256: ${sha256(text)}, images: ["app:1"]}]`;
 const app = "docker.io/library/app:1";
+
+const traefikImage = `docker.io/library/traefik:v${recommended.traefik}`;
 
 describe("the software of addons", () => {
     const sandbox = new Sandbox();
@@ -50,7 +52,7 @@ describe("the software of addons", () => {
         it(`lists Helm once, and the Cilium charts that ${config} may need`, () => {
             sandbox.write("Pulumi.dev.yaml", `config: {${config}}\n`);
 
-            const [helm, ...others] = softwareList(softwareOfAddons(sandbox.summary, "arm64")).split("\n");
+            const [helm, ...others] = softwareList(softwareOfAddons(sandbox.summary, "arm64", [{}])).split("\n");
 
             assert.match(helm ?? "", /^helm get\.helm\.sh\/\S+arm64/);
             assert.deepEqual(

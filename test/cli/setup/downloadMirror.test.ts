@@ -24,7 +24,7 @@ describe("downloads into the local mirror", () => {
     });
 
     describe("from a server", () => {
-        const { files, images } = kubernetesSoftware(defaultKubernetes, "amd64");
+        const { files, images } = kubernetesSoftware(defaultKubernetes, "amd64", [{}]);
         const paths = [...files.map(({ path }) => path), ...images.map(imagePath)];
         const [first = "", , third = ""] = paths;
         const marker = `.complete/${defaultKubernetes}-amd64`;
@@ -56,12 +56,12 @@ describe("downloads into the local mirror", () => {
         it("publish nothing after a failure, and resume after the verified files", async () => {
             failures[third] = [404];
 
-            await assert.rejects(downloadKubernetes(defaultKubernetes), /kubectl could not be downloaded .*404/);
-            assert.equal(planKubernetes(defaultKubernetes).length, paths.length);
-            await downloadKubernetes(defaultKubernetes);
+            await assert.rejects(downloadKubernetes(defaultKubernetes, [{}]), /kubectl could not be downloaded .*404/);
+            assert.equal(planKubernetes(defaultKubernetes, [{}]).length, paths.length);
+            await downloadKubernetes(defaultKubernetes, [{}]);
 
             assert.equal(requested.filter((path) => path === first).length, 1);
-            assert.deepEqual(planKubernetes(defaultKubernetes), []);
+            assert.deepEqual(planKubernetes(defaultKubernetes, [{}]), []);
             assert.ok(!readdirSync(localMirror()).some((name) => name.startsWith(".downloads")));
             execFileSync("sha256sum", ["--check", "SHA256SUMS"], { cwd: localMirror() });
         });
@@ -73,9 +73,9 @@ describe("downloads into the local mirror", () => {
                 sandbox.write(`cache/mirror/${path}`, path === first ? "built" : path);
             });
 
-            await downloadKubernetes(defaultKubernetes);
+            await downloadKubernetes(defaultKubernetes, [{}]);
             const downloaded = requested.splice(0).filter((path) => path !== "SHA256SUMS");
-            await downloadKubernetes(defaultKubernetes);
+            await downloadKubernetes(defaultKubernetes, [{}]);
 
             assert.deepEqual([downloaded, requested], [[first], []]);
             assert.equal(readFileSync(inMirror(first), "utf8"), first);
@@ -86,7 +86,7 @@ describe("downloads into the local mirror", () => {
             Object.assign(process.env, { BASE_URL: "http://me:hunter2@mirror.invalid", http_proxy: address });
             failures[first] = [503];
 
-            await downloadKubernetes(defaultKubernetes, false);
+            await downloadKubernetes(defaultKubernetes, [{}], false);
 
             assert.equal(requested.filter((path) => path === first).length, 2);
             assert.equal(checksumsIn(localMirror()).size, files.length);
@@ -97,8 +97,8 @@ describe("downloads into the local mirror", () => {
             sandbox.stub("curl", `exec ${curl} "$@"`);
             failures[first] = [404];
 
-            const error = await downloadKubernetes(defaultKubernetes, false).catch(String);
-            await downloadKubernetes(defaultKubernetes, false);
+            const error = await downloadKubernetes(defaultKubernetes, [{}], false).catch(String);
+            await downloadKubernetes(defaultKubernetes, [{}], false);
 
             assert.match(String(error), /404/);
             assert.doesNotMatch([error, ...sandbox.calls("curl"), readFileSync(inMirror(marker))].join(), /hunter2/);

@@ -18,7 +18,8 @@ const onAws = clusterOf(aws);
 describe("facts", () => {
     it("record the nodes and the immutable settings", () => {
         assert.deepEqual(clusterOf({ controlPlaneNodes: "1", workerNodes: "1" }), {
-            schema: 5,
+            schema: 6,
+            localInternet: true,
             platform: "local",
             clusterName: "dev",
             kubernetesVersion: "1.36.4",
@@ -370,7 +371,7 @@ describe("a change is refused when", () => {
         "use the version that made the last update, or a newer one";
 
     it("the facts have a newer format", () => {
-        assert.deepEqual(validateUpdate({ ...before, schema: 6 }, before), [unreadable]);
+        assert.deepEqual(validateUpdate({ ...before, schema: 7 }, before), [unreadable]);
     });
 
     it("the facts are malformed", () => {
@@ -422,7 +423,7 @@ describe("the facts read from a stack", () => {
 
     it("are undefined if no update has completed or the output is not readable", () => {
         assert.equal(parseFacts(undefined), undefined);
-        assert.equal(parseFacts({ ...before, schema: 6 }), undefined);
+        assert.equal(parseFacts({ ...before, schema: 7 }), undefined);
     });
 });
 

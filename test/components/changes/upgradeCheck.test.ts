@@ -23,4 +23,10 @@ describe("checkUpgrade", () => {
             assert.deepEqual([refusals.length, warnings.length], counts);
         });
     }
+
+    it("refuses a new containerd that a budget blocks", async () => {
+        const { refusals } = await checkUpgrade(apiWith({ ...node(), ...budget() }), "1.37.1", "1.37.1", "2.3.9");
+
+        assert.match(refusals.join(), /^software: .*containerd 2\.3\.9/);
+    });
 });

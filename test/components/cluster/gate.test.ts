@@ -7,6 +7,7 @@ const values = {
     NODE: "the cluster",
     KUBECONFIG_TEXT: "the kubeconfig",
     KUBERNETES_VERSION: "1.37.1",
+    CONTAINERD_VERSION: "2.3.9",
     ETCD_MINIMUM: "3.6.11",
 };
 const allReady = "control-plane-1 Ready control-plane 5d v1.36.4\nworker-1 Ready,SchedulingDisabled <none> 5d v1.36.4";
@@ -107,6 +108,16 @@ describe("gate.sh", () => {
         assert.match(run.stderr, /seen: {4}not all nodes are Ready: worker-1 NotReady\n/);
     });
 
+    it("runs the checks if only containerd changes", () => {
+        const run = gateOf({
+            kubelets: "v1.37.1\\n",
+            containerd: "2.3.7",
+            nodes: "worker-1 NotReady <none> 5d v1.37.1",
+        });
+
+        assert.match(run.stderr, /not all nodes are Ready/);
+    });
+
     const begun = [
         {
             title: "a kubelet is newer",
@@ -193,6 +204,7 @@ describe("gate.sh", () => {
         readonly apiServers?: readonly string[];
         /** Kubelet versions, one on each line, as a printf format. */
         readonly kubelets?: string;
+        readonly containerd?: string;
         readonly nodes?: string;
         readonly nodesExit?: number;
         readonly health?: string;
@@ -205,6 +217,7 @@ describe("gate.sh", () => {
             kubeletsSay = nodeKubelets.map((each) => `echo the kubelet of ${each}`).join("; "),
             apiServers = [],
             kubelets = "v1.36.4\\n",
+            containerd = "2.3.9",
             nodes = allReady,
             nodesExit = 0,
             health = "",
@@ -218,6 +231,7 @@ describe("gate.sh", () => {
         node.stub("kubectl", {
             "the kubelet of": kubeletsSay,
             "component=kube-apiserver": apiServers.map((each) => `echo ${each}`).join("; "),
+            containerRuntimeVersion: `echo containerd://${containerd}`,
             kubeletVersion: `printf '${kubelets}'`,
             "get nodes": `echo '${nodes}'; exit ${String(nodesExit)}`,
             "get pods": "echo etcd-control-plane-1",

@@ -66,7 +66,7 @@ describe("LocalScript", () => {
     });
 });
 
-const values = { NODE: "dev", SUBNET: "10.0.0.0/24", IPV6_SUBNET: "", CLUSTER: "dev" };
+const values = { NODE: "dev", SUBNET: "10.0.0.0/24", INTERNET: false, IPV6_SUBNET: "", CLUSTER: "dev" };
 
 function args(given: Partial<LocalScriptArgs> = {}): LocalScriptArgs {
     return { script, values, triggers: [values.SUBNET], ...given };

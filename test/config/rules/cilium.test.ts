@@ -9,8 +9,8 @@ describe("the keys of Cilium", () => {
         assert.deepEqual(config.ciliumChart, { version: "1.20.3", sha256: "a".repeat(64) });
     });
 
-    it("refuse machines without internet access", () => {
-        assert.match(problemsOf({ cni: "cilium" }).join(), /^cni: cilium needs .* use flannel/);
+    it("refuse platform local", () => {
+        assert.match(problemsOf({ cni: "cilium" }).join(), /^cni: cilium is not supported .* use flannel/);
     });
 
     for (const [given, expected] of [

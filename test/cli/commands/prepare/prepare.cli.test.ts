@@ -64,7 +64,7 @@ describe("pulumi-kubeadm prepare", () => {
             "offline/build-addon.sh traefik",
             "scripts/machine-image.sh ",
         ]);
-        assert.match(run.stdout, /^image docker.io\/library\/traefik:\S+\n$/);
+        assert.match(run.stdout, /^(image docker.io\/library\/traefik:\S+\n){2}$/);
     });
 
     it("does not run the program after a failed build", () => {

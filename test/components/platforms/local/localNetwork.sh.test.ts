@@ -46,7 +46,7 @@ describe("local-network.sh", () => {
     });
 
     function remove(): Run {
-        const values = { NODE: "e2e", IPV6_SUBNET: "", SUBNET: "172.30.0.0/24", CLUSTER: "e2e" };
+        const values = { NODE: "e2e", INTERNET: false, IPV6_SUBNET: "", SUBNET: "172.30.0.0/24", CLUSTER: "e2e" };
         return node.run(script, values, "delete");
     }
 });
