@@ -43,6 +43,7 @@ export const groups: Groups = {
     existingMachines: separately("slowBoot", "hosts", "mistakes", "safeguards", "adoptOwn"),
     oneControlPlane: [
         ["charts", "registryCa", "s3", "twoLoadBalancers", "userData"],
+        ["software", "interruptions"],
         ["workerPools", "withoutNodes"],
         // Both assert addons that the first update installs, `serving` on an older version of Kubernetes.
         ...separately("app", "serving"),
@@ -67,7 +68,15 @@ export const groups: Groups = {
         "withoutRoutes",
     ),
     // Each simulates another computer, network or cloud.
-    environment: separately("cloudInit", "newOpenSsh", "online", "testAws", "userComputer", "virtualMachine"),
+    environment: separately(
+        "cloudInit",
+        "loggedIn",
+        "newOpenSsh",
+        "online",
+        "testAws",
+        "userComputer",
+        "virtualMachine",
+    ),
 };
 
 /** `replace` is in no group, because it only imports a test that `npm run test:e2e` runs. */

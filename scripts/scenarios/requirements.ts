@@ -3,8 +3,8 @@ const requirements = [
     { program: "docker-registry", source: "Debian package", scenarios: ["closedNetwork", "ownSettings"] },
     { program: "skopeo", source: "Debian package", scenarios: ["closedNetwork", "ownSettings"] },
     { program: "promtool", source: "part of Prometheus", scenarios: ["repair"] },
-    { program: "minio", source: "MinIO server", scenarios: ["s3"] },
-    { program: "mc", source: "MinIO client", scenarios: ["s3"] },
+    { program: "minio", source: "MinIO server", scenarios: ["s3", "loggedIn"] },
+    { program: "mc", source: "MinIO client", scenarios: ["s3", "loggedIn"] },
 ];
 
 /** Describes each program that one of the named scenarios needs and that is not installed. */

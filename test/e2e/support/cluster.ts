@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { parse, stringify } from "yaml";
+import { busyboxImage } from "../../../base/addonSoftware";
 import { software } from "../../../base/software";
 import type { Review } from "../../../cli/review/review";
 import { ensureDocker } from "../../../cli/setup/docker";
@@ -200,6 +201,14 @@ export class LocalCluster {
     imageWithShell(): Promise<string> {
         const path = "jsonpath={.items[0].spec.template.spec.containers[0].image}";
         return this.kubectl(["get", "daemonsets", "--namespace", "kube-flannel", "--output", path]);
+    }
+
+    /** Returns an image with httpd, which flannel's official image lacks. Imports it where a reset has removed it. */
+    async imageWithServer(): Promise<string> {
+        const script = `[[ ! -S /run/containerd/containerd.sock ]] || ctr --namespace k8s.io images import /opt/mirror/images/${busyboxImage}.tar`;
+        // A stopped machine runs no pod.
+        await Promise.allSettled((await this.machines()).map((machine) => this.onMachine(machine, script)));
+        return busyboxImage;
     }
 
     /** `npm run status`, at normal CPU priority. Exits non-zero unless the cluster is healthy. */

@@ -95,6 +95,7 @@ export class ExistingMachines {
             NODE: this.cluster,
             CLUSTER: this.cluster,
             SUBNET: `${this.network}.0/24`,
+            INTERNET: false,
             IPV6_SUBNET: this.hasIpv6 ? localIpv6Subnet(`${this.network}.0/24`) : "",
         });
         await run("bash", ["-s", "--", action], { input: script });

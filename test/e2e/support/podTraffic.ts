@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { flannelImages } from "../../../base/software";
+import { busyboxImage } from "../../../base/addonSoftware";
 import type { LocalCluster } from "./cluster";
 import { waitFor } from "./command";
 import { asks } from "./workload";
@@ -95,7 +95,7 @@ function allowing(name: string): unknown {
 
 function pod(name: string, nodeName: string): unknown {
     const command = ["sh", "-c", `echo here >/tmp/index.html; exec busybox httpd -f -p ${port} -h /tmp`];
-    const container = { name, image: flannelImages[0], command, ports: [{ containerPort: port, hostPort }] };
+    const container = { name, image: busyboxImage, command, ports: [{ containerPort: port, hostPort }] };
     return {
         apiVersion: "v1",
         kind: "Pod",

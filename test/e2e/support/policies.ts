@@ -64,7 +64,7 @@ const cases: readonly Case[] = [
 
 /** Asserts that each kind of NetworkPolicy is enforced for a server on node `near` and clients on both nodes. */
 export async function policiesHold(cluster: LocalCluster, near: string, far: string): Promise<void> {
-    const image = await cluster.imageWithShell();
+    const image = await cluster.imageWithServer();
     const made = {
         apiVersion: "v1",
         kind: "List",

@@ -60,14 +60,17 @@ export async function assertAdviceWorks(cluster: Operated, damages: readonly Dam
 
 export async function hasNoFindings(cluster: Operated): Promise<void> {
     await waitFor("a status without findings", 180, async () => {
-        assert.equal(JSON.stringify(withoutDiskNotes((await statusNow(cluster)).findings)), "[]");
+        assert.equal(JSON.stringify(withoutUsualNotes((await statusNow(cluster)).findings)), "[]");
         return true;
     });
 }
 
-/** The machines share this computer's disk, so a test cannot control whether they note that it is filling up. */
-export function withoutDiskNotes(findings: Status["findings"]): Status["findings"] {
-    return findings.filter(({ severity, what }) => severity !== "note" || !what.startsWith("the file system"));
+/** Drops the notes that depend on this computer's disk, on an offline build or on the cluster's age. */
+export function withoutUsualNotes(findings: Status["findings"]): Status["findings"] {
+    return findings.filter(
+        ({ severity, what }) =>
+            severity !== "note" || !/^(the file system|some images differ|outdated software)/.test(what),
+    );
 }
 
 export async function statusNow(cluster: Operated, ...flags: string[]): Promise<Status> {

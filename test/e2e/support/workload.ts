@@ -72,7 +72,7 @@ export class Workload {
     static async start(cluster: LocalCluster, nodes: readonly string[], sourcePorts?: number): Promise<Workload> {
         const entrance = nodes.at(-1) ?? "";
         await cluster.kubectl(["apply", "--filename", "-"], service());
-        await cluster.kubectl(["apply", "--filename", "-"], pods(await cluster.imageWithShell(), nodes, sourcePorts));
+        await cluster.kubectl(["apply", "--filename", "-"], pods(await cluster.imageWithServer(), nodes, sourcePorts));
         await cluster.kubectl(["rollout", "status", `daemonset/${name}`, "--timeout", "120s"]);
         const portPath = "jsonpath={.spec.ports[0].nodePort}";
         const nodePort = await cluster.kubectl(["get", "service", name, "--output", portPath]);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { flannelImages } from "../../../../base/software";
+import { busyboxImage } from "../../../../base/addonSoftware";
 import { dualStackSubnets } from "../../../support/dualStack";
 import { isSettled } from "../../support/change";
 import { project } from "../../support/cluster";
@@ -116,7 +116,7 @@ async function addMachine(name: string, number: number): Promise<void> {
 
 /** The machines cannot reach quay.io. The test pods use the shell in flannel's image. */
 async function importImages(number: number): Promise<void> {
-    const archives = `/var/cilium/images/quay.io/cilium/* /opt/mirror/images/${flannelImages[0]}.tar`;
+    const archives = `/var/cilium/images/quay.io/cilium/* /opt/mirror/images/${busyboxImage}.tar`;
     await waitFor("the kubelet", 600, () => machines.on(number, "command -v kubelet"));
     await machines.on(number, `for each in ${archives}; do ctr --namespace k8s.io images import "$each"; done`);
 }

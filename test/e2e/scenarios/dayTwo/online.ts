@@ -42,6 +42,13 @@ describe("a new computer with internet access", () => {
         assert.equal(readyNodes(output), 5, output);
     });
 
+    it("runs a pod that pulls its image by name, and reaches a site by name", async () => {
+        assert.match(
+            await outputOfPod("nslookup -type=a ghcr.io. && nc -w 5 10.0.2.100 443"),
+            /Address: 10\.0\.2\.100/,
+        );
+    });
+
     it("creates a cluster from machines that download all software themselves", async () => {
         await computer.npm("exec", "--", ...mocha, "test/e2e/scenarios/downloads.ts").succeeds();
     });
@@ -54,8 +61,18 @@ describe("a new computer with internet access", () => {
         const output = await computer.npm("start", "--", "--online").succeeds();
 
         assert.equal(readyNodes(output), 5, output);
+        assert.match(await outputOfPod("echo pulled through the proxy"), /^pulled through/m);
         await computer.npm("stop").succeeds();
     });
+
+    async function outputOfPod(script: string): Promise<string> {
+        const kubectl = (...args: string[]) => computer.npm("run", "--silent", "kubectl", "--", ...args).succeeds();
+        await kubectl("run", "web", "--image=web", "--restart=OnFailure", "--", "sh", "-c", script);
+        await kubectl("wait", "pod/web", "--for=jsonpath={.status.phase}=Succeeded", "--timeout=120s").catch(async () =>
+            assert.fail(await kubectl("describe", "pod/web")),
+        );
+        return kubectl("logs", "web");
+    }
 });
 
 /** Counts the Ready nodes in the output of `kubectl get nodes`. */

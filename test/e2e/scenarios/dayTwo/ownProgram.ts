@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import type { Status } from "../../../../cli/commands/status/status";
 import { project } from "../../support/cluster";
 import { Command, lines, run, waitFor } from "../../support/command";
-import { flannelImages } from "../../../../base/software";
+import { busyboxImage } from "../../../../base/addonSoftware";
 import { containerSettings } from "../../support/hostSettings";
 import { project as shop } from "../../support/componentCluster";
 
@@ -19,7 +19,7 @@ describe("a user's own program", () => {
         await use("index.ts");
         await configure("machines", { shop: machines });
         await configure("settings", containerSettings);
-        await pulumi("config", "set", "image", flannelImages[0]);
+        await pulumi("config", "set", "image", busyboxImage);
     });
 
     describe("with the release tarball", () => {

@@ -12,7 +12,7 @@ import {
     type Operated,
     shell,
     statusNow,
-    withoutDiskNotes,
+    withoutUsualNotes,
 } from "../../support/repairs";
 
 const cluster: Operated = {
@@ -138,7 +138,7 @@ describe("status and repair, on a component in another project", () => {
 
         assert.notEqual(code, 0);
         assert.deepEqual(
-            withoutDiskNotes(findings).map(({ what }) => what.includes("would stop halfway") && output.includes(what)),
+            withoutUsualNotes(findings).map(({ what }) => what.includes("would stop halfway") && output.includes(what)),
             [true, true],
             output,
         );

@@ -37,7 +37,7 @@ describe("a rotation of all keys", function () {
             "deployment",
             "app",
             "--image",
-            await cluster.imageWithShell(),
+            await cluster.imageWithServer(),
             "--replicas",
             "2",
             "--",

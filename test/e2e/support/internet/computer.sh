@@ -39,12 +39,15 @@ boot() {
   # On a loopback address Docker would accept any certificate.
   sed 's/^/10.0.2.100 /' "$folder/sites" | cat /etc/hosts - >"$folder/hosts"
   cat /etc/ssl/certs/ca-certificates.crt "$folder/ca.pem" >"$folder/trusted.pem"
-  echo "nameserver 10.0.2.3" >"$folder/resolv.conf"
+  # A resolver on a loopback address, like systemd-resolved's, which containers cannot reach directly.
+  echo "nameserver 127.0.0.53" >"$folder/resolv.conf"
   mount --bind "$folder/hosts" /etc/hosts
   mount --bind "$folder/trusted.pem" /etc/ssl/certs/ca-certificates.crt
   mount --bind "$folder/resolv.conf" "$(readlink --canonicalize /etc/resolv.conf)"
   mount --types tmpfs tmpfs /run
   until ip link show tap0 >/dev/null 2>&1; do sleep 0.1; done
+  dnsmasq --conf-file=/dev/null --listen-address 127.0.0.53 --bind-interfaces --no-resolv --server 10.0.2.3 \
+    --local "/$(paste --serial --delimiters / "$folder/sites")/"
   touch "$folder/booted"
   exec sleep infinity
 }

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pulumiVersion } from "../../../../cli/setup/pulumiCli";
@@ -38,6 +38,12 @@ export class Computer {
         await this.run("curl", "--retry", "9", "--retry-all-errors", "--silent", "https://get.pulumi.com");
         await this.run("git", "clone", "--quiet", project, "cluster");
         this.pin();
+        // Nodes trust the CAs of real registries, but not that of the fakes.
+        const cas = JSON.stringify({ "docker.io": readFileSync(join(this.folder, "ca.pem"), "utf8") });
+        appendFileSync(
+            join(this.folder, "home", "cluster", "Pulumi.dev.yaml"),
+            `  pulumi-kubeadm:registryCas: ${cas}\n`,
+        );
     }
 
     /** Kills all its processes and deletes its files. */

@@ -11,7 +11,7 @@ readonly registry=127.0.0.1:5000
 
 main() {
   local bin
-  "$project/scripts/install-packages.sh" docker-registry mmdebstrap skopeo slirp4netns
+  "$project/scripts/install-packages.sh" dnsmasq-base docker-registry mmdebstrap skopeo slirp4netns
   certificates
   bin=$("$project/offline/build-toolchain.sh")
   pulumi_release "$bin"
@@ -86,6 +86,8 @@ images() {
     ln --symbolic --force "$mirror/images/$file" "$folder/image.tar"
     push "docker-archive:$folder/image.tar" "${name%.tar}"
   done
+  # An image that no mirror has, so nodes must pull it.
+  skopeo copy --quiet --insecure-policy --{src,dest}-tls-verify=false "docker://$registry/library/"{busybox:1.37.0,web:latest}
   mmdebstrap --quiet --variant=minbase bookworm "$folder/debian.tar"
   push "tarball:$folder/debian.tar" library/debian:bookworm-slim
   rm "$folder/debian.tar" "$folder/image.tar"
