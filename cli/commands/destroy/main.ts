@@ -4,7 +4,7 @@ import { ensureDocker, isDockerRunning, stopOwnDocker } from "../../setup/docker
 import { announceSource, chooseSource } from "../../setup/source";
 import type { SourceOptions } from "../../setup/sourceOptions";
 import { useToolchain } from "../../setup/toolchain";
-import { useBackend, usesBuiltInBackend, usesTrialPassphrase } from "../../stack/backend";
+import { builtInBackend, useBackend, usesBuiltInBackend, usesTrialPassphrase } from "../../stack/backend";
 import { isConfirmed, shouldAsk } from "../../stack/confirm";
 import { docker, dockerObjects } from "../../stack/dockerObjects";
 import { ensureStack, hasStack, withoutSalt } from "../../stack/ensureStack";
@@ -143,7 +143,8 @@ async function destroyResources(stack: Stack, summary: StackSummary, { yes }: De
     } else {
         await runPulumi(stack, ["stack", "rm", "--yes", "--preserve-config"]);
     }
-    if (!isArchived && usesTrialPassphrase(stack)) {
+    // A built-in backend in the same folder may need the passphrase too.
+    if (!isArchived && usesTrialPassphrase(stack) && !existsSync(builtInBackend(stack))) {
         // The salt goes first: without its passphrase, it would block the next stack.
         replaceFile(stack.file, withoutSalt(readIfPresent(stack.file)), statSync(stack.file).mode);
         rmSync(join(stack.folder, "passphrase"), { force: true });
