@@ -36,7 +36,8 @@ describe("a step on a machine that accepts connections and says nothing @ci", ()
     it("ends after one Ctrl-C under the CLI", async () => {
         declare(3600);
         const args = ["pulumi", "up", "--yes", "--skip-preview", "--skip-plugin-pre-install"];
-        const update = run("node", `${packageRoot}/cli/bin.js`, ...args);
+        // Not bin.js, which would reinstall the locked packages while another SDK is being tested.
+        const update = run("node", "--import=tsx", `${packageRoot}/cli/main.ts`, ...args);
         await once(frozen, "connection");
 
         process.kill(-Number(update.pid), "SIGINT");
