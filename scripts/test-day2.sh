@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs day-two e2e scenarios, which are files in test/e2e/scenarios/dayTwo, or their groups. The default scenario,
-# `lifeCycle`, is short enough for CI. See --help and docs/releasing.md.
+# `lifeCycle`, is short enough for CI. See --help and docs/contributing/releasing.md.
 #   E2E_KILLS   `killedEngine`, `lostMembers` and `withoutNodes` kill `pulumi up`, then check that a rerun recovers.
 #               E2E_KILLS selects the kills: 2 (the default) means the first two, and 4-10 means the fourth to tenth.
 #               For `deadMachine`, E2E_KILLS is how often to repeat each test that kills a machine (default 1).

@@ -19,13 +19,18 @@ const inNewVpc = { ...onAws, awsAllowedCidrs: ["203.0.113.7/32"] };
 const stacks: Readonly<Record<string, Keys>> = {
     "docs/aws.md": inNewVpc,
     "docs/aws-pools.md": inNewVpc,
-    "docs/cilium.md": { ...onHosts, cni: "cilium" },
     "docs/closed-networks.md": { ...onHosts, httpProxy: "http://proxy.example.com:3128" },
     "docs/first-cluster.md": onHosts,
     "docs/hosts.md": onHosts,
-    "docs/tasks/external-etcd.md": { etcd: "external" },
-    "docs/tasks/s3.md": { ...inNewVpc, etcdSnapshotsLogin: { accessKeyId: "id", secretAccessKey: "secret" } },
 };
+
+/** Examples that assume another stack than the rest of their page. */
+const exceptions: readonly [RegExp, Keys][] = [
+    [/:awsBastion:/, { ...onAws, awsBastionKey: privateKey }],
+    [/:cilium/, { ...onHosts, cni: "cilium" }],
+    [/:etcdNodes:|\[etcd-1/, { etcd: "external" }],
+    [/s3:\/\//, { ...inNewVpc, etcdSnapshotsLogin: { accessKeyId: "id", secretAccessKey: "secret" } }],
+];
 
 const docs = readdirSync(join(packageRoot, "docs"), { recursive: true, encoding: "utf8" });
 const pages = ["README.md", "examples/cluster/README.md", ...docs.map((name) => `docs/${name}`)];
@@ -43,7 +48,7 @@ describe("the YAML examples of the manual", () => {
                 [],
             );
             if (/^ *(config:$|[\w-]+:\w+:)/m.test(text)) {
-                const stack = text.includes(":awsBastion:") ? { ...onAws, awsBastionKey: privateKey } : stacks[page];
+                const stack = exceptions.find(([pattern]) => pattern.test(text))?.[1] ?? stacks[page];
                 const { problems } = readStackFile("dev", pasteInto(stack ?? {}, text));
 
                 // Only the test's own secrets are in plain text.

@@ -1,7 +1,7 @@
 /*
  * The cluster's keys are versioned. One version (a `Generation`) consists of three CAs, a service account key and a
  * random seed for encryption keys. A key rotation moves to the next version in three phases: "trust" adds the new keys,
- * "sign" starts signing with them, and "finish" drops the old ones. See docs/adr/0013-keys-rotate-in-three-phases.md.
+ * "sign" starts signing with them, and "finish" drops the old ones. See docs/contributing/adr/0013-keys-rotate-in-three-phases.md.
  */
 import type { ClusterConfig } from "../../config/clusterConfig";
 import type { GivenPki } from "../../config/values/pki";

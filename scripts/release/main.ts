@@ -10,7 +10,7 @@ import { releaseProblems } from "./releaseProblems";
 import { buildTarball, installAndLoad, sourceFiles } from "./tarball";
 
 const usage = `npm run release takes no arguments. It checks the version in package.json, writes the tarball and notes to dist/,
-and prints the commands that publish them. See docs/releasing.md.`;
+and prints the commands that publish them. See docs/contributing/releasing.md.`;
 
 function main([argument]: readonly string[]): void {
     if (argument === "--help") {

@@ -13,7 +13,7 @@ export const toS3 = {
     etcdSnapshotsLogin: login,
 };
 
-/** An object in the format that docs/tasks/s3.md describes. */
+/** An object in the format that docs/tasks/backup-and-restore.md describes. */
 export function sealed(content: Buffer): Buffer {
     const flags = ["enc", "-aes-256-cbc", "-pbkdf2", "-pass", `pass:${key}`];
     const encrypted = execFileSync("openssl", flags, { input: gzipSync(content) });

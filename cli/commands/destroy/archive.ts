@@ -84,7 +84,7 @@ export function archiveFiles(stack: Stack, wasDestroyed: boolean, keepsCluster =
             : "  (your own passphrase or key is not in the archive; you need it to decrypt the stack's secrets)",
         ...(existsSync(join(archive, "backups")) ? ["  backups/    the etcd snapshots"] : []),
         ...(hasState && !keepsCluster
-            ? ['To bring the cluster back, see "Undo npm stop" in docs/tasks/state.md.']
+            ? ['To bring the cluster back, see "Undo a destroy" in docs/tasks/state.md.']
             : []),
     ];
     console.log(lines.join("\n"));

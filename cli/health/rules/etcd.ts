@@ -80,7 +80,7 @@ function alarmFindings(answering: readonly [string, EtcdMember][]): Finding[] {
         what: `etcd has raised the alarm ${name}`,
         ...(name === "NOSPACE"
             ? repairedBy([{ kind: "etcd" }])
-            : { repair: "this member's data is damaged; replace its machine (docs/tasks/replace.md)" }),
+            : { repair: "this member's data is damaged; replace its machine (docs/tasks/machines.md)" }),
     }));
 }
 

@@ -76,7 +76,7 @@ function services(machine: DescribedMachine, report: MachineReport): Finding[] {
 
 function reboot(machine: DescribedMachine, { needsReboot }: MachineReport): Finding[] {
     const repair = isInFront(machine)
-        ? "run systemctl reboot on the machine; see docs/tasks/maintenance.md"
+        ? "run systemctl reboot on the machine; see docs/tasks/machines.md"
         : "npm run reboot";
     const what = "OS updates require a reboot";
     return needsReboot

@@ -33,7 +33,7 @@ export async function fetchSnapshot({ url, access, key, olderKeys = [], backups 
     }
     if (key === undefined) {
         throw new Error(
-            "this stack has no key to decrypt the snapshot; set etcdSnapshotsKey to the etcdSnapshotsKey output of the stack that took the snapshot (docs/tasks/s3.md)",
+            "this stack has no key to decrypt the snapshot; set etcdSnapshotsKey to the etcdSnapshotsKey output of the stack that took the snapshot (docs/tasks/backup-and-restore.md)",
         );
     }
     const { bucket, path } = parseS3Url(url);
