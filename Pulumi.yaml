@@ -291,6 +291,9 @@ config:
   hostsBastion:
     description: "The machine to use as the SSH jump host: load-balancer or admin; for example load-balancer"
     default: ""
+  hostsJumpHost:
+    description: "Your own SSH jump host for all machines: host, hostKey, and optionally user and port; for example {host: jump.example.com, user: ops, hostKey: ssh-ed25519 AAAA}"
+    default: ""
   awsZones:
     description: The availability zones to use on platform aws; for example [eu-central-1a, eu-central-1b, eu-central-1c]
     default: []

@@ -392,6 +392,11 @@ export interface KubeadmClusterArgs {
      * the other machines in `hosts` directly.
      */
     hostsBastion?: pulumi.Input<string>;
+    /**
+     * Your own SSH jump host for all machines: `host`, `hostKey`, and optionally `user` and `port`. It must accept
+     * the same key, and allow TCP forwarding.
+     */
+    hostsJumpHost?: pulumi.Input<Record<string, any>>;
 }
 interface NodeFacts {
     /** The machine's name in `hosts`. */

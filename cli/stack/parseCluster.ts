@@ -41,8 +41,9 @@ function fromAccess(access: ClusterAccess): Connections {
         );
     }
     const { kubeconfig, loginKey, adminKey, bucket, mirror, prefix } = access;
+    const jumpHost = access.jumpHost && ({ ...access.jumpHost, key: "loginKey" } as const);
     const machines = access.machines.map((machine): ClusterMachine => {
-        const bastion = access.machines.find(({ name }) => name === machine.bastion);
+        const bastion = jumpHost ?? access.machines.find(({ name }) => name === machine.bastion);
         return {
             name: machine.name,
             role: machine.role,
@@ -50,13 +51,14 @@ function fromAccess(access: ClusterAccess): Connections {
             ...(bastion && { bastion: loginOf(bastion, loginKey) }),
         };
     });
-    const knownHosts = access.machines
+    const knownHosts = [access.machines, jumpHost ?? []]
+        .flat()
         .map(({ host, port, hostKey }) => `${port === sshPort ? host : `[${host}]:${port}`} ${hostKey}\n`)
         .join("");
     return { kubeconfig, machines, loginKey, adminKey, knownHosts, bucket, mirror, prefix };
 }
 
-function loginOf({ user, host, port, key }: MachineAccess, loginKey: string): Login {
+function loginOf({ user, host, port, key }: Omit<MachineAccess, "name" | "role">, loginKey: string): Login {
     const loginFile = loginKey === "" ? undefined : "login-key";
     return {
         destination: port === sshPort ? `${user}@${host}` : `ssh://${user}@${host}:${port}`,

@@ -1,8 +1,11 @@
+import { setTimeout } from "node:timers/promises";
 import { execa } from "execa";
 import { requireAgent } from "../../components/machine/sshAgent";
 import type { ClusterMachine, Login } from "./cluster";
 
 const connectSeconds = 5;
+/** What ssh prints if sshd drops the connection before the login, as it does beyond MaxStartups. */
+const throttled = /Connection (closed|reset) by [\da-f.:]+ port/;
 const longestOutput = 4_000_000;
 
 /** The number of machines that are contacted concurrently. */
@@ -85,6 +88,16 @@ export const sshIsMissing = "ssh is missing; install the OpenSSH client";
 
 /** Runs a command as root on a machine, over SSH. Returns failures instead of throwing. */
 export async function runAsRoot(machine: SshTarget, job: Job): Promise<SshResult> {
+    for (let attempt = 1; ; attempt += 1) {
+        const result = await runOnce(machine, job);
+        if (attempt === 8 || result.code !== 255 || result.stdout !== "" || !throttled.test(result.stderr)) {
+            return result;
+        }
+        await setTimeout(attempt * 500 * Math.random());
+    }
+}
+
+async function runOnce(machine: SshTarget, job: Job): Promise<SshResult> {
     const { code, exitCode, stdout, stderr } = await execa("ssh", sshArguments(machine, job), {
         cwd: machine.keyFolder,
         input: job.input,

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { overrideImages, type Overrides } from "../../base/overrides";
-import type { Machine } from "../machine/machine";
-import { RemoteScript } from "../machine/remoteScript";
+import type { Admin } from "../machine/peers";
+import { type ScriptStep, scriptStep } from "../machine/peerScript";
 import { Script } from "../machine/script";
 
 const applyAddon = new Script("components/addons/apply-addon.sh", "kubectl.sh", "edits.sh", "addon.sh");
@@ -13,7 +13,7 @@ export interface AddonArgs {
     /** Whether to delete the manifest's objects instead of applying them. @default false */
     readonly isRemoved?: boolean;
     readonly software: Overrides | undefined;
-    readonly admin: Machine;
+    readonly admin: Admin;
     readonly adminKubeconfig: pulumi.Output<string>;
     /**
      * Identifies the etcd snapshot that the cluster was last restored from; empty if it was never restored. When this
@@ -25,14 +25,14 @@ export interface AddonArgs {
 
 /** A manifest that is applied to the cluster, and applied again when it changes. A preview shows its text. */
 export class Addon extends pulumi.ComponentResource {
-    readonly applied: RemoteScript;
+    readonly applied: ScriptStep;
 
     constructor(name: string, args: AddonArgs, opts?: pulumi.ComponentResourceOptions) {
         const isRemoved = args.isRemoved === true;
         const manifest = overrideImages(args.manifest, args.software);
         super("kubeadm:index:Addon", name, { manifest: isRemoved ? "" : manifest }, opts);
 
-        this.applied = new RemoteScript(
+        this.applied = scriptStep(
             `${name}-apply`,
             {
                 connection: args.admin.connection,

@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { ciliumChartFile, defaultChart } from "../../base/cilium";
 import { yamlDocument } from "../../base/yamlDocument";
 import type { ClusterConfig } from "../../config/clusterConfig";
-import { RemoteScript } from "../machine/remoteScript";
+import { scriptStep } from "../machine/peerScript";
 import { Script } from "../machine/script";
 import { ciliumValues } from "./ciliumValues";
 import { builtIn, type ChartRelease } from "./releases/release";
@@ -52,7 +52,7 @@ export class Cilium extends ReleaseAddon {
      * restore: the snapshot contains Nodes whose machines have not rejoined yet, so their agents cannot start.
      */
     awaitAgents(members: readonly pulumi.Resource[]): void {
-        new RemoteScript(
+        scriptStep(
             `${this.name}-rollout`,
             {
                 connection: this.args.admin.connection,

@@ -7,7 +7,7 @@ import {
     type MetricsServerManifestArgs,
     metricsService,
 } from "./metricsServerManifest";
-import { RemoteScript } from "../machine/remoteScript";
+import { type ScriptStep, scriptStep } from "../machine/peerScript";
 import { Script } from "../machine/script";
 
 const script = new Script("components/addons/metrics-server.sh", "kubectl.sh", "pods.sh", "edits.sh", "addon.sh");
@@ -23,7 +23,7 @@ export interface MetricsServerArgs extends Omit<AddonArgs, "manifest">, MetricsS
  * not fail in the meantime.
  */
 export class MetricsServer extends pulumi.ComponentResource {
-    readonly applied: RemoteScript;
+    readonly applied: ScriptStep;
 
     constructor(name: string, args: MetricsServerArgs, opts?: pulumi.ComponentResourceOptions) {
         const { admin, adminKubeconfig, origin, isRemoved = false } = args;
@@ -31,7 +31,7 @@ export class MetricsServer extends pulumi.ComponentResource {
         super("kubeadm:index:Addon", name, { manifest: isRemoved ? "" : manifest }, opts);
 
         const step = (action: "start" | "serve" | "remove", dependsOn: readonly pulumi.Resource[]) =>
-            new RemoteScript(
+            scriptStep(
                 `${name}-${action}`,
                 {
                     connection: admin.connection,

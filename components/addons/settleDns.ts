@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
-import type { Machine } from "../machine/machine";
-import { idAsTrigger, RemoteScript } from "../machine/remoteScript";
+import type { Admin } from "../machine/peers";
+import { type ScriptStep, scriptStep } from "../machine/peerScript";
+import { idAsTrigger } from "../machine/remoteScript";
 import { Script } from "../machine/script";
 import { nodeDnsPatch } from "./nodeDns";
 
@@ -15,7 +16,7 @@ const script = new Script(
 );
 
 export interface DnsArgs {
-    readonly admin: Machine;
+    readonly admin: Admin;
     readonly adminKubeconfig: pulumi.Output<string>;
     /** Whether the cluster has a single node. Such a cluster needs no CoreDNS DaemonSet. */
     readonly hasOneNode: boolean;
@@ -34,9 +35,9 @@ export function settleDns(
     members: readonly pulumi.CustomResource[],
     { admin, adminKubeconfig, hasOneNode, follows, settings }: DnsArgs,
     opts: pulumi.CustomResourceOptions,
-): RemoteScript {
+): ScriptStep {
     const checksum = createHash("sha256").update(JSON.stringify(settings)).digest("hex").slice(0, 12);
-    return new RemoteScript(
+    return scriptStep(
         name,
         {
             connection: admin.connection,

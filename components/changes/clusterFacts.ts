@@ -28,7 +28,7 @@ import { proxyOf } from "../../config/proxy";
  * Keeps older releases of pulumi-kubeadm from updating a cluster that a newer release has updated. Increase this number
  * when adding a Pulumi resource that older releases would delete, or a fact that they must not ignore.
  */
-export const stateFormat = 6;
+export const stateFormat = 7;
 
 /** Configuration keys that can be changed on running nodes. */
 const settingKeys = namesWith(keys, "setting");
@@ -229,7 +229,7 @@ function isFacts(value: unknown): value is ClusterFacts {
     }
     const given = new Map<string, unknown>(Object.entries(value));
     return (
-        [1, 2, 3, 4, 5, stateFormat].some((format) => given.get("schema") === format) &&
+        [1, 2, 3, 4, 5, 6, stateFormat].some((format) => given.get("schema") === format) &&
         typeof given.get("settings") === "object" &&
         requiredStringFields.every((key) => typeof given.get(key) === "string") &&
         ["controlPlaneNodes", "workerNodes"].every((key) => Array.isArray(given.get(key)))

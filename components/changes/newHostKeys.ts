@@ -14,7 +14,7 @@ import { advise } from "./announce";
 import type { ClusterFacts, CarriedOverFacts } from "./clusterFacts";
 import { isRestored } from "./restores";
 
-const readClaim = new Script("components/platforms/hosts/read-claim.sh");
+export const readClaim = new Script("components/platforms/hosts/read-claim.sh");
 
 /**
  * Determines which configured hosts were replaced or reinstalled. A host with a new SSH host key counts as the same

@@ -8,6 +8,7 @@ import { snapshotToRestore } from "../etcd/snapshotToRestore";
 import { refuseStaleAgent, requireAgent } from "../machine/sshAgent";
 import { type KeyPlan, neverRotated, positionOf } from "../pki/versions";
 import { endpointForNodes } from "../platforms/platforms";
+import { adminMachineRules } from "./adminMachine";
 import { adoptionFacts, adoptionProblems } from "./adoption";
 import { advise } from "./announce";
 import { beginUpdate } from "./beginUpdate";
@@ -23,6 +24,7 @@ import { rotationRules } from "./rotation";
 import { type Approval, approve, firstApproval } from "./safeguards";
 import { hasClaims, isInitialized, savedKeys, savedState } from "./savedState";
 import { type Restorer, snapshotRules } from "./snapshotRules";
+import { requireSudo } from "./sudoCheck";
 import { validateUpdate } from "./updateRules";
 import { verifyAdoption } from "./verifyAdoption";
 
@@ -52,6 +54,17 @@ export interface Plan extends Change {
 
 /** Compares the configuration with the Pulumi state and the running cluster. Throws if the update must not start. */
 export async function planUpdate(request: UpdateRequest, opts: pulumi.InvokeOptions): Promise<Plan> {
+    const plan = await approvedPlan(request, opts);
+    const isChanging = !pulumi.runtime.isDryRun() && plan.approval.serial !== plan.before?.serial;
+    // The servers of a KubeadmCluster may be new, and get their sudo rules from cloud-init later.
+    const mayBeBooting = request.prefix !== "";
+    if (isChanging && request.config.platform === "hosts" && !mayBeBooting) {
+        await requireSudo(request.config, opts);
+    }
+    return plan;
+}
+
+async function approvedPlan(request: UpdateRequest, opts: pulumi.InvokeOptions): Promise<Plan> {
     const { config, resources, prefix } = request;
     if (!pulumi.runtime.isDryRun()) {
         if (config.hostsAgent === true) {
@@ -82,7 +95,11 @@ export async function planUpdate(request: UpdateRequest, opts: pulumi.InvokeOpti
         await verifyAdoption(config, after, given, opts);
     }
     if (after.rotation !== undefined && positionOf(after.rotation) > positionOf(before.rotation ?? neverRotated)) {
-        for (const line of await rotationWarnings(after.rotation, state, opts)) {
+        for (const line of await rotationWarnings(
+            after.rotation,
+            { ...state, admin: approval.live?.via ?? state.admin },
+            opts,
+        )) {
             await advise(line, opts.parent);
         }
     }
@@ -129,6 +146,12 @@ async function validChange(
         ...(keyPlan.record && { rotation: keyPlan.record.to }),
     };
     const stepsAtOnce = Number(process.env["PULUMI_NODEJS_PARALLEL"]) || Infinity;
+    throwAll(
+        "this change",
+        before === undefined || before.platform === after.platform
+            ? adminMachineRules(Object.keys(resources), after)
+            : [],
+    );
     throwAll("this change", [...snapshot.problems, ...validateUpdate(last.facts, after, stepsAtOnce)]);
     const progress = {
         hasClaims: hasClaims(resources, prefix),

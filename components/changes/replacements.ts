@@ -1,6 +1,7 @@
 import { admin, loadBalancer } from "../../base/machinesInFront";
 import type { PlatformChanges } from "../platforms/platformDefinition";
 import { platforms } from "../platforms/platforms";
+import { peerRules } from "./adminMachine";
 import type { ClusterFacts, Replacements } from "./clusterFacts";
 import { etcdMembers, isRestored, namesOf, type RestoredCluster } from "./restores";
 
@@ -87,7 +88,10 @@ function addressOf(machine = ""): string {
 
 /** The fields of `ClusterFacts` that are needed to validate machine replacements. */
 type Cluster = RestoredCluster &
-    Pick<ClusterFacts, keyof Replacements | "platform" | "adminLogin" | "hostKeys" | "localLoadBalancers">;
+    Pick<
+        ClusterFacts,
+        keyof Replacements | "platform" | "adminLogin" | "peerLogins" | "hostKeys" | "localLoadBalancers"
+    >;
 
 /** Reasons to refuse the machine replacements of this `pulumi up`, each with a safe alternative. */
 export function replacementRules(before: Cluster, after: Cluster): string[] {
@@ -178,7 +182,7 @@ function adminRules(before: Cluster, after: Cluster): string[] {
     const stay = namesOf(after).filter((name) => !replaced.includes(name));
     const leaving = namesOf(before).filter((name) => !stay.includes(name));
     return machine === undefined || leaving.length === 0
-        ? []
+        ? peerRules(before, after, leaving)
         : [
               `${machine} cannot be replaced or have its SSH login changed in an update that removes nodes (${leaving.join(", ")}), ` +
                   "because the removal runs kubectl on that machine; update the machine first, and remove the nodes afterwards",

@@ -2,8 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { bucketAccessOf, type BucketAccess } from "../etcd/s3/bucket";
-import { type Machine, type Role, sshPort } from "../machine/machine";
-import type { Platform } from "../platforms/platform";
+import { type Connection, type Machine, type Role, sshPort } from "../machine/machine";
+import { machinesOf, type Platform } from "../platforms/platform";
 
 /** The SSH login of one machine. */
 export interface MachineAccess {
@@ -27,6 +27,8 @@ export interface ClusterAccess {
     readonly prefix: string;
     readonly kubeconfig: string;
     readonly machines: readonly MachineAccess[];
+    /** The user's own jump host for all machines. It accepts `loginKey`. */
+    readonly jumpHost?: Pick<MachineAccess, "host" | "port" | "user" | "hostKey">;
     readonly loginKey: string;
     /** The private SSH key for logging in to the machine that runs kubectl, if it differs from `loginKey`. */
     readonly adminKey?: string;
@@ -55,13 +57,14 @@ export interface AccessArgs {
  */
 export function clusterAccess(args: AccessArgs): pulumi.Output<ClusterAccess | undefined> {
     const { config, platform, kubeconfig, prefix, isWhole, last } = args;
-    const { admin, loadBalancers, machines, loginKey, adminKey } = platform;
+    const { jumpHost, loginKey, adminKey } = platform;
     const { to } = config.etcdSnapshots;
     const current = pulumi.output({
         version: 1 as const,
         prefix,
         kubeconfig,
-        machines: [...new Set([admin, ...loadBalancers, ...machines])].map((each) => machineAccess(each, platform)),
+        machines: machinesOf(platform).map((each) => machineAccess(each, platform)),
+        ...(jumpHost === undefined ? {} : { jumpHost: hopOf(jumpHost) }),
         loginKey,
         ...(adminKey === undefined ? {} : { adminKey }),
         ...(to === undefined ? {} : { bucket: { ...bucketAccessOf(config), to } }),
@@ -73,19 +76,20 @@ export function clusterAccess(args: AccessArgs): pulumi.Output<ClusterAccess | u
     );
 }
 
-function machineAccess(machine: Machine, { admin, adminKey }: Platform) {
-    const { host, port = sshPort, user = "root", hostKey, proxy } = machine.connection;
+function machineAccess(machine: Machine, { admin, adminKey, jumpHost }: Platform) {
+    const { name, role, connection } = machine;
+    const bastion = connection.proxy === undefined || jumpHost !== undefined ? undefined : admin;
     return {
-        name: machine.name,
-        role: machine.role,
-        host,
-        port,
-        user,
-        hostKey,
+        name,
+        role,
+        ...hopOf(connection),
         key: machine === admin && adminKey !== undefined ? ("adminKey" as const) : ("loginKey" as const),
-        // The jump host is always the machine that runs kubectl (`admin`).
-        ...(proxy === undefined ? {} : { bastion: admin.name }),
+        ...(bastion === undefined ? {} : { bastion: bastion.name }),
     };
+}
+
+function hopOf({ host, port = sshPort, user = "root", hostKey }: Connection) {
+    return { host, port, user, hostKey };
 }
 
 /** Merges the previous stack output `access` with its new value, after an update with `--target` or `--exclude`. */

@@ -4,7 +4,7 @@ import type { Pool } from "../../config/pools";
 import { clientValues } from "../etcd/steps";
 import type { NodeContext } from "../node/context";
 import type { Machine } from "../machine/machine";
-import { RemoteScript } from "../machine/remoteScript";
+import { type ScriptStep, scriptStep } from "../machine/peerScript";
 import { Script } from "../machine/script";
 import { partsOf } from "../../base/software";
 
@@ -35,9 +35,9 @@ export function declareSize(
     { pools, machines, names }: DeclaredNodes,
     { admin, adminKubeconfig, origin, clusterConfiguration }: NodeContext,
     opts: pulumi.CustomResourceOptions,
-): RemoteScript {
+): ScriptStep {
     const { dnsDomain, podSubnet, serviceSubnet } = clusterConfiguration;
-    return new RemoteScript(
+    return scriptStep(
         name,
         {
             connection: admin.connection,
@@ -65,8 +65,8 @@ export function upgradeGate(
     name: string,
     { admin, adminKubeconfig, clusterConfiguration: { kubernetesVersion }, pki, etcdEndpoints, software }: NodeContext,
     opts: pulumi.CustomResourceOptions,
-): RemoteScript {
-    return new RemoteScript(
+): ScriptStep {
+    return scriptStep(
         name,
         {
             connection: admin.connection,

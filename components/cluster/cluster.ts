@@ -70,7 +70,7 @@ export class Cluster extends pulumi.ComponentResource {
         const kubectl = installOnAdmin(`${name}-kubectl`, installKubectl, context, child);
         const { clusterSteps, members, controlPlanes, etcdSnapshotsKey }: ManagedNodes =
             config.adoption === "observe"
-                ? { clusterSteps: [kubectl], members: firstSnapshots(phase), controlPlanes: [] }
+                ? { clusterSteps: kubectl, members: firstSnapshots(phase), controlPlanes: [] }
                 : manageNodes(phase, kubectl);
 
         this.etcdSnapshotsKey = etcdSnapshotsKey;
@@ -88,10 +88,7 @@ export class Cluster extends pulumi.ComponentResource {
         );
         this.nodes = nodeFacts(machines, config.kubernetesVersion);
         this.certificatesEnd = certificatesEnd(controlPlanes);
-        this.sshCommands = sshCommands(
-            [...new Set([platform.admin, ...platform.loadBalancers, ...platform.machines])],
-            platform,
-        );
+        this.sshCommands = sshCommands(platform);
         this.registerOutputs();
     }
 }

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Node } from "../node/node";
-import type { Platform } from "../platforms/platform";
+import { machinesOf, type Platform } from "../platforms/platform";
 import { loginOf, type Machine } from "../machine/machine";
 
 /** One node, as the stack output `nodes` shows it to the user. */
@@ -35,12 +35,11 @@ export function certificatesEnd(nodes: readonly Node[]): pulumi.Output<Record<st
 }
 
 /** The SSH command for each machine. It uses the key files that `npm start` writes, or the SSH agent. */
-export function sshCommands(
-    machines: readonly Machine[],
-    { admin, adminKey }: Platform,
-): pulumi.Output<Record<string, string>> {
+export function sshCommands(platform: Platform): pulumi.Output<Record<string, string>> {
+    const { admin, adminKey } = platform;
+    const machines = machinesOf(platform);
     const folder = `.state/${pulumi.getStack()}`;
-    const usesAgent = admin.connection.privateKey === undefined;
+    const usesAgent = machines[0]?.connection.privateKey === undefined;
     const sshWith = (key: string): string =>
         `ssh ${usesAgent ? "-o ForwardAgent=no" : `-i ${folder}/${key}`} -o UserKnownHostsFile=${folder}/known_hosts`;
     const sshToAdmin = sshWith(adminKey === undefined ? "login-key" : "admin-key");

@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { RemoteScript } from "../machine/remoteScript";
+import { scriptStep } from "../machine/peerScript";
 import { Script } from "../machine/script";
 import type { NodeContext } from "../node/context";
 import type { Node } from "../node/node";
@@ -23,7 +23,7 @@ export function encryptSecrets(
         return;
     }
     const reading = controlPlanes.flatMap(({ member }) => member ?? []);
-    new RemoteScript(
+    scriptStep(
         name,
         {
             connection: admin.connection,

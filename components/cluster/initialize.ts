@@ -4,6 +4,7 @@ import { poolOf, poolsOf } from "../../config/pools";
 import { nodeSettings } from "../../config/rules/nodes";
 import { Etcd } from "../etcd/etcd";
 import { sendSnapshot } from "../etcd/sendSnapshot";
+import { LoginPace } from "../machine/loginPace";
 import { type Machine, resourceNameOf } from "../machine/machine";
 import { StepServer } from "../machine/stepServer";
 import { type Admission, admissionOf } from "../node/admission";
@@ -81,6 +82,7 @@ function workerPools(args: PhaseArgs): WorkerPool[] {
         now,
         server: new StepServer(context.pki.caCertHash),
         slots: pLimit(workersAtOnce),
+        pace: machines.some(({ isCleared }) => isCleared) && !pulumi.runtime.isDryRun() ? new LoginPace() : undefined,
     };
     return poolsOf(config)
         .filter(({ role, nodes }) => role === "worker" && nodes.length > 0)

@@ -44,7 +44,7 @@ export function joinAll(
     // Upload the script that adds and removes workers to the machine that runs kubectl. Do so even with no workers
     // configured, because this update may be removing the last one.
     const stored = storeAdmit(`${name}-worker-scripts`, context, { parent });
-    const beforeWorkers = [...dependsOn, stored, context.admin.resource];
+    const beforeWorkers = [...dependsOn, ...stored];
     const rollouts = pools.map((pool) =>
         pool.join({ removalMarker, dependsOn: beforeWorkers, settlesAfter: after(members.at(-1)) }),
     );

@@ -27,7 +27,7 @@ export interface ManagedNodes {
 }
 
 /** Declares the resources that set up the load balancers, etcd, the nodes and the addons, in dependency order. */
-export function manageNodes(phase: PhaseArgs, kubectl: pulumi.Resource): ManagedNodes {
+export function manageNodes(phase: PhaseArgs, kubectl: readonly pulumi.Resource[]): ManagedNodes {
     const { name, parent, config, platform, context, machines, exists } = phase;
     const balancers = loadBalancers(phase);
     platform.whenBalancing?.(balancers);
@@ -38,7 +38,7 @@ export function manageNodes(phase: PhaseArgs, kubectl: pulumi.Resource): Managed
     const initialized = initialize(phase, marker);
     const { controlPlanes, etcd, record } = initialized;
 
-    const clusterSteps = [record, ...balancers, ...(platform.movingEndpoint ?? []), kubectl];
+    const clusterSteps = [record, ...balancers, ...(platform.movingEndpoint ?? []), ...kubectl];
     const after = (...more: readonly pulumi.Resource[]) => ({ parent, dependsOn: [...clusterSteps, ...more] });
     const nodes = { pools: poolsOf(config), machines, names: customNames(config) };
     const declared = declareSize(`${name}-declare`, nodes, context, after());

@@ -2,9 +2,11 @@ import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { LocalScript } from "../machine/localScript";
 import { loginValues } from "../machine/login";
-import type { Machine } from "../machine/machine";
+import { type Admin, isMachine } from "../machine/peers";
+import { PeerScript } from "../machine/peerScript";
 import { overSsh } from "../machine/overSsh";
 import { storedInput } from "../machine/receipts";
+import type { Values } from "../machine/remoteScript";
 import { Script } from "../machine/script";
 import type { Fingerprints } from "../pki/fingerprints";
 
@@ -26,7 +28,7 @@ export interface StateRecordArgs {
     readonly format: number;
     readonly keys: pulumi.Output<Fingerprints>;
     readonly deletionProtection: boolean;
-    readonly admin: Machine;
+    readonly admin: Admin;
     readonly kubeconfig: pulumi.Output<string>;
     /** The resources to wait for before writing the ConfigMap: all other resources of the cluster. */
     readonly after: readonly pulumi.Resource[];
@@ -61,39 +63,40 @@ export class StateRecord extends pulumi.ComponentResource {
         );
         const stored = storedInput<StateVersion>(revision);
         const version = pulumi.output(stored).apply((known) => pulumi.output(known ?? { serial, digest }));
-        new LocalScript(
-            `${name}-record`,
-            {
-                script: overSsh,
-                values: {
-                    NODE: args.admin.name,
-                    REMOTE_SCRIPT: packRecordScript(args, id.hex, version),
-                    ...loginValues(args.admin.connection),
-                },
-                triggers: [],
-                onUpdate: "run",
-            },
-            { parent: this, dependsOn: [revision], ...(deletionProtection ? { protect: true } : {}) },
-        );
+        recordStep(`${name}-record`, args.admin, recordValues(args, id.hex, version), {
+            parent: this,
+            dependsOn: [revision],
+            ...(deletionProtection ? { protect: true } : {}),
+        });
         this.anchor = revision;
         this.isCurrent = stored.then((known) => known?.serial === serial);
         this.registerOutputs();
     }
 }
 
-function packRecordScript(
+/** Deleting the step succeeds if no machine answers, so that a lost cluster can be destroyed. */
+function recordStep(name: string, admin: Admin, values: Values, opts: pulumi.CustomResourceOptions): pulumi.Resource {
+    if (!isMachine(admin)) {
+        const step = { connection: admin.connection, script: recordState, values, limitSeconds: 900 };
+        return new PeerScript(name, { ...step, onUpdate: "run", onDelete: "run", deleteIsOptional: true }, opts);
+    }
+    const REMOTE_SCRIPT = pulumi.output(values).apply((known) => recordState.pack(known));
+    const outer = { NODE: admin.name, REMOTE_SCRIPT, ...loginValues(admin.connection) };
+    return new LocalScript(name, { script: overSsh, values: outer, triggers: [], onUpdate: "run" }, opts);
+}
+
+function recordValues(
     { admin, format, keys, kubeconfig, claim, follows }: StateRecordArgs,
     stackId: pulumi.Output<string>,
     revision: pulumi.Output<StateVersion>,
-): pulumi.Output<string> {
-    const known = pulumi.all([stackId, revision, keys, kubeconfig, claim]);
-    return known.apply(([id, { serial, digest }, fingerprints, text, own]) =>
-        recordState.pack({
-            NODE: admin.name,
-            SERIAL: serial,
-            DIGEST: digest,
-            CLAIMS: follows.length === 0 ? [] : [...follows, own],
-            MANIFEST: JSON.stringify({
+): Values {
+    return {
+        NODE: admin.name,
+        SERIAL: revision.serial,
+        DIGEST: revision.digest,
+        CLAIMS: claim.apply((own) => (follows.length === 0 ? [] : [...follows, own])),
+        MANIFEST: pulumi.all([stackId, revision, keys, claim]).apply(([id, { serial, digest }, fingerprints, own]) =>
+            JSON.stringify({
                 apiVersion: "v1",
                 kind: "ConfigMap",
                 metadata: { name: "pulumi-kubeadm-state", namespace: "kube-system" },
@@ -106,7 +109,7 @@ function packRecordScript(
                     ...fingerprints,
                 },
             }),
-            KUBECONFIG_TEXT: text,
-        }),
-    );
+        ),
+        KUBECONFIG_TEXT: kubeconfig,
+    };
 }

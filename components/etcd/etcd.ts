@@ -17,6 +17,8 @@ import {
 import { initRecord } from "../machine/initRecord";
 import { issue } from "../pki/pki";
 import { type Machine, resourceNameOf } from "../machine/machine";
+import { avoiding, isMachine, peersOf, type Target } from "../machine/peers";
+import { scriptStep } from "../machine/peerScript";
 import { RemoteScript, type RemoteScriptArgs } from "../machine/remoteScript";
 import { Script } from "../machine/script";
 import { sendSnapshot } from "./sendSnapshot";
@@ -104,8 +106,10 @@ export class Etcd extends pulumi.ComponentResource {
         }
         const etcdctl = installOnAdmin(`${name}-etcdctl`, installEtcdctl, context, { parent: this });
         const made = first.initializeEtcd(`${name}-init`, args, this);
+        // Without an admin machine, the members run etcdctl, because etcd is created before any control plane.
+        const target = isMachine(context.admin) ? context.admin.connection : peersOf(machines);
         for (const member of this.members) {
-            member.join([made, etcdctl], args.removalMarker);
+            member.join(target, [made, ...etcdctl], args.removalMarker);
         }
         this.registerOutputs();
     }
@@ -165,12 +169,12 @@ class EtcdMember extends pulumi.ComponentResource {
     }
 
     /** Adds the machine to the etcd cluster and starts etcd on it. */
-    join(after: readonly pulumi.Resource[], removalMarker: pulumi.Resource): void {
-        const { machine, context } = this.args;
-        const admitted = new RemoteScript(
+    join(target: Target, after: readonly pulumi.Resource[], removalMarker: pulumi.Resource): void {
+        const { machine } = this.args;
+        const admitted = scriptStep(
             `${this.name}-admit`,
             {
-                connection: context.admin.connection,
+                connection: avoiding(machine.name, target),
                 identity: machine.identity,
                 onUpdate: "nothing",
                 onDelete: "run",

@@ -7,6 +7,7 @@ import { backupValues } from "./backup";
 import { type Downloads, downloadValues } from "../machine/downloads";
 import type { CertificateAndKey, Pki } from "../pki/pki";
 import type { Machine } from "../machine/machine";
+import type { Admin } from "../machine/peers";
 import type { Values } from "../machine/remoteScript";
 import { partsOf } from "../../base/software";
 
@@ -23,7 +24,7 @@ export interface EtcdContext extends Downloads {
     /** Identifies the snapshot that the cluster was last restored from; empty if it was never restored. */
     readonly origin: string;
     /** The machine on which etcdctl runs to add and remove members. */
-    readonly admin: Machine;
+    readonly admin: Admin;
 }
 
 /** The settings of an external etcd member. */

@@ -4,10 +4,11 @@ import { parseFacts } from "../changes/clusterFacts";
 import { resourcesOfStack } from "../changes/lastOutputs";
 import type { Cluster } from "../cluster/cluster";
 import { sshPort } from "../machine/machine";
-import { createHostsPlatform, type HostInputs } from "../platforms/hosts/platform";
+import type { HostInputs } from "../platforms/hosts/machine";
+import { createHostsPlatform } from "../platforms/hosts/platform";
+import { endpointMachine } from "../platforms/hosts/rules";
 import { hostsKeys, type HostSettings } from "../platforms/hosts/settings";
 import { endpointForNodes } from "../platforms/platforms";
-import { loadBalancer } from "../../base/machinesInFront";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { clusterKeys } from "../../config/keys";
 import type { Json } from "../../config/values/readers";
@@ -155,15 +156,16 @@ export class KubeadmCluster extends pulumi.ComponentResource {
         const hosts = Object.fromEntries(
             Object.keys(config.hosts).map((name) => [name, hostInputs(name, this.args.hosts[name])]),
         );
-        const { controlPlaneEndpoint, hostsKey } = this.args;
-        const balancer = hosts[loadBalancer];
+        const { controlPlaneEndpoint, hostsKey, hostsJumpHost } = this.args;
+        const front = hosts[endpointMachine(config)];
         const defaultEndpoint =
-            balancer === undefined || config.virtualAddress !== undefined
+            front === undefined || config.virtualAddress !== undefined
                 ? endpointForNodes(config)
-                : pulumi.interpolate`${balancer.address}:${apiServerPort}`;
+                : pulumi.interpolate`${front.address}:${apiServerPort}`;
         return {
             hosts,
             hostsKey: hostsKey === undefined ? undefined : pulumi.output(hostsKey).apply(hostsKeys.hostsKey.read),
+            jumpHost: hostsJumpHost && pulumi.output(hostsJumpHost).apply(hostsKeys.hostsJumpHost.read),
             endpoint:
                 controlPlaneEndpoint === undefined
                     ? defaultEndpoint

@@ -17,12 +17,12 @@ import { Cluster } from "../cluster/cluster";
 import { clusterDataMarker } from "../cluster/restore";
 import { StateRecord } from "../cluster/stateRecord";
 import { trackSteps } from "../machine/receipts";
-import { keepUnchangedSteps } from "../machine/remoteScript";
+import { keepUnchangedSteps } from "../machine/unchangedSteps";
 import { logStepWarnings } from "../machine/stepWarnings";
 import { unmarkUnknownSecrets } from "../machine/unknownSecrets";
 import { Watchdog } from "../machine/watchdog";
 import { checkUserDataSize } from "../node/userDataSize";
-import type { MachineRecords, Platform } from "../platforms/platform";
+import { adminOf, type MachineRecords, type Platform } from "../platforms/platform";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import { configWarnings } from "../../config/warnings";
 import { appsOutput } from "./appsOutput";
@@ -154,7 +154,7 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
             format: after.schema,
             keys: fingerprints,
             deletionProtection: config.deletionProtection,
-            admin: platform.admin,
+            admin: adminOf(platform),
             kubeconfig: cluster.stepsKubeconfig,
             after: [claimed, data, cluster, platform].filter((part) => part instanceof pulumi.Resource),
         },

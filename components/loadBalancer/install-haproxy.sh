@@ -8,17 +8,7 @@ config_file=/etc/haproxy/haproxy.cfg
 main() {
   local before output
   one_at_a_time
-  if ! command -v haproxy >/dev/null; then
-    phase "installing HAProxy"
-    command -v apt-get >/dev/null ||
-      fail "HAProxy is not installed, and apt-get is not available" "the machine is neither Debian nor Ubuntu" \
-        "install HAProxy, then run \`pulumi up\` again"
-    # Retry `apt-get update`: apt can wait for the dpkg lock, but fails at once if the package lists are locked.
-    wait_for 300 "apt-get update to succeed" apt-get --quiet update ||
-      fail "apt-get update failed: $LAST_SEEN" "another process holds apt's lock, or the package repositories are unreachable" \
-        "fix the reported error, then run \`pulumi up\` again"
-    DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=300 install --yes --quiet haproxy >/dev/null
-  fi
+  command -v haproxy >/dev/null || install_packages haproxy
   phase "configuring HAProxy"
   save_edited_files
   put_file "$CA_FILE" 0644 "$CA_CERTIFICATE"

@@ -6,7 +6,7 @@ import { RemoteScript } from "../machine/remoteScript";
 import { Script } from "../machine/script";
 import type { HttpProxy } from "../machine/httpProxy";
 
-const installHaproxy = new Script("components/loadBalancer/install-haproxy.sh", "drift.sh", "edits.sh");
+const installHaproxy = new Script("components/loadBalancer/install-haproxy.sh", "packages.sh", "drift.sh", "edits.sh");
 
 export interface LoadBalancerArgs {
     readonly machine: Machine;

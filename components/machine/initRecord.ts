@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { Machine } from "./machine";
+import { type Admin, firstConnection } from "./peers";
 import { RemoteScript, type RemoteScriptArgs } from "./remoteScript";
 import { Script } from "./script";
 
@@ -9,8 +9,8 @@ export interface InitRecordArgs extends Pick<RemoteScriptArgs, "script" | "value
     /** The name that messages use for the thing being initialized: "the cluster" or "etcd". */
     readonly what: string;
     /** The machine on which the init script runs. */
-    readonly machine: Machine;
-    readonly admin: Machine;
+    readonly machine: Admin;
+    readonly admin: Admin;
     /** The resources that the init script waits for, or "exists" if it already ran in an earlier `pulumi up`. */
     readonly after: readonly pulumi.Resource[] | "exists";
     /** Identifies the etcd snapshot that was last restored, if any. If it changes, the init script runs again. */
@@ -27,7 +27,7 @@ export function initRecord(
     return new RemoteScript(
         name,
         {
-            connection: exists ? admin.connection : machine.connection,
+            connection: firstConnection((exists ? admin : machine).connection),
             ...(origin === undefined ? {} : { identity: origin }),
             onUpdate: "nothing",
             script: exists ? initialized : script,

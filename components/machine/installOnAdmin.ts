@@ -1,18 +1,21 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type Downloads, downloadValues } from "./downloads";
-import type { Machine } from "./machine";
+import { type Admin, isMachine } from "./peers";
 import { RemoteScript } from "./remoteScript";
 import type { Script } from "./script";
 
-/** Installs kubectl or etcdctl on the admin machine: the host from which scripts manage the cluster. */
+/** Installs kubectl or etcdctl on the admin machine, if there is one. Control planes and etcd members have theirs. */
 export function installOnAdmin(
     name: string,
     script: Script,
-    context: Downloads & { readonly admin: Machine },
+    context: Downloads & { readonly admin: Admin },
     opts: pulumi.CustomResourceOptions,
-): RemoteScript {
+): RemoteScript[] {
     const { admin } = context;
-    return new RemoteScript(
+    if (!isMachine(admin)) {
+        return [];
+    }
+    const installed = new RemoteScript(
         name,
         {
             connection: admin.connection,
@@ -25,4 +28,5 @@ export function installOnAdmin(
         },
         opts,
     );
+    return [installed];
 }

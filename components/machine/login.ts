@@ -1,6 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Connection, knownHost, loginOf } from "./machine";
 
+/** By default, sshd starts to drop connections when ten logins are in progress (MaxStartups). */
+export const loginsAtOnce = 6;
+
 /** The input variables that ssh.sh needs to reach a machine from the user's computer. */
 export function loginValues(connection: Connection): Readonly<Record<string, pulumi.Input<string>>> {
     const { proxy } = connection;

@@ -56,10 +56,11 @@ export function resourceNameOf({ name, prefix = "" }: Pick<Machine, "name" | "pr
     return `${prefix}${name}`;
 }
 
-/** The content of a known_hosts file, with one line per machine. */
-export function knownHosts(machines: readonly Machine[]): pulumi.Output<string> {
-    const lines = machines.map(({ connection }) => pulumi.interpolate`${knownHost(connection)}\n`);
-    return pulumi.all(lines).apply((all) => all.join(""));
+/** The content of a known_hosts file, with one line per machine and jump host. */
+export function knownHosts(machines: readonly Pick<Machine, "connection">[]): pulumi.Output<string> {
+    const connections = machines.map(({ connection }) => connection);
+    const hops = [...connections, ...new Set(connections.flatMap(({ proxy }) => proxy ?? []))];
+    return pulumi.all(hops.map(knownHost)).apply((lines) => [...new Set(lines)].map((line) => `${line}\n`).join(""));
 }
 
 /** The known_hosts line for one machine, in the format described in sshd(8). */

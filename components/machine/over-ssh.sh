@@ -9,15 +9,20 @@
 readonly no_connection=255
 
 main() {
-  local action=${1:-} attempt status output
+  local action=${1:-} failures=0 drops=0 status output
   # Retry connection errors: the machine may be booting, and giving up too early during `delete` would skip the
   # machine's cleanup. Authentication and host key errors are permanent, so they are not retried.
-  for attempt in 1 2 3; do
-    ((attempt == 1)) || sleep 10
+  while true; do
     status=0
     { output=$(run_remotely "$action") || status=$?; } 4>&2
     [[ $status == "$no_connection" && $output != *denied* && $output != *"verification failed"* ]] || break
     ! is_agent_rejected "$output" || break
+    if is_throttled "$output" && ((++drops < 12)); then
+      pause_for_sshd
+    else
+      ((++failures < 3)) || break
+      sleep 10
+    fi
   done
   # Send all further output to stderr, because Pulumi does not show this command's stdout.
   exec >&2

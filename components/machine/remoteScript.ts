@@ -1,9 +1,8 @@
 import { remote } from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import { resolveOutputs } from "../../base/resolveOutputs";
 import { withoutDependencies } from "../../base/withoutDependencies";
 import { type HttpProxy, throughProxy } from "./httpProxy";
-import { packWithIntent, type RunInputs, stdinToSend } from "./intent";
+import { packWithIntent } from "./intent";
 import type { Connection } from "./machine";
 import { hasRun } from "./receipts";
 import { type Script, unpack, type Value } from "./script";
@@ -11,8 +10,11 @@ import { type Script, unpack, type Value } from "./script";
 /** The values of a script's input variables, by variable name. */
 export type Values = Readonly<Record<string, pulumi.Input<Value>>>;
 
-export interface RemoteScriptArgs {
+export interface RemoteScriptArgs extends StepArgs {
     readonly connection: Connection;
+}
+
+export interface StepArgs {
     /** The script to run, or a function that takes `values` and returns the script gzipped and in base64. */
     readonly script: Script | ((values: Readonly<Record<string, Value>>) => string);
     readonly values: Values;
@@ -47,39 +49,14 @@ export class RemoteScript extends remote.Command {
     readonly limitSeconds: number;
 
     constructor(name: string, args: RemoteScriptArgs, opts: pulumi.CustomResourceOptions) {
-        const replacesOnChange = args.onUpdate === "run" && args.onCreate === undefined && args.onDelete === undefined;
-        const stdin = pulumi.secret(stdinOf(args));
-        const followed = args.follows === undefined ? [] : [args.follows];
-        // Use the ID of `args.follows` as a trigger, so that replacing that resource reruns this script.
-        const triggers = [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== "");
+        const { inputs, options } = commandOf(args, (action) => commandLine(action, args.limitSeconds));
         super(
             name,
-            {
-                connection: args.connection,
-                create: args.onCreate === "nothing" ? nothing : commandLine("create", args.limitSeconds),
-                update: args.onUpdate === "run" ? commandLine("update", args.limitSeconds) : nothing,
-                ...(args.onDelete === "run" ? { delete: commandLine("delete", args.limitSeconds) } : {}),
-                stdin,
-                // Marked secret only to shorten previews: Pulumi shows a changed secret as one line.
-                // The `hideDiffs` option would not help, because Pulumi then prints all the other inputs.
-                triggers: followed.length === 0 ? triggers : pulumi.secret(triggers),
-                addPreviousOutputInEnv: false,
-            },
-            pulumi.mergeOptions(opts, {
-                dependsOn: followed,
-                // Rerun a changed script by deleting and recreating the resource, so that a failed run is always
-                // retried. A failed in-place update would keep the old inputs in the state. If the user then reverted
-                // the change, Pulumi would see no diff and leave the machine half changed.
-                replaceOnChanges: [
-                    ...(replacesOnChange ? ["stdin"] : []),
-                    ...(followed.length === 0 ? [] : ["triggers"]),
-                ],
-                deleteBeforeReplace: replacesOnChange || args.surges !== true,
-                // The plugin applies this timeout only to its attempts to connect. See watchdog.ts for the rest.
-                customTimeouts: limits(args.limitSeconds + 60),
-            }),
+            { connection: args.connection, ...inputs },
+            // The plugin applies this timeout only to its attempts to connect. See watchdog.ts for the rest.
+            pulumi.mergeOptions(opts, { ...options, customTimeouts: limits(args.limitSeconds + 60) }),
         );
-        this.desiredStdin = stdin;
+        this.desiredStdin = inputs.stdin;
         this.limitSeconds = args.limitSeconds;
     }
 
@@ -90,6 +67,51 @@ export class RemoteScript extends remote.Command {
     ranAsDescribed(): Promise<boolean> {
         return hasRun(this, { stdin: this.desiredStdin });
     }
+}
+
+type Action = "create" | "update" | "delete";
+
+interface StepCommand {
+    readonly inputs: Pick<remote.CommandArgs, Action | "triggers" | "addPreviousOutputInEnv"> & {
+        readonly stdin: pulumi.Output<string>;
+    };
+    readonly options: pulumi.CustomResourceOptions;
+}
+
+/** The inputs and options of a step's Command, wherever it runs. */
+export function commandOf(args: StepArgs, lineOf: (action: Action) => string): StepCommand {
+    const followed = args.follows === undefined ? [] : [args.follows];
+    // Use the ID of `args.follows` as a trigger, so that replacing that resource reruns this script.
+    const triggers = [args.identity ?? "", ...followed.map(idAsTrigger)].filter((trigger) => trigger !== "");
+    return {
+        inputs: {
+            create: args.onCreate === "nothing" ? nothing : lineOf("create"),
+            update: args.onUpdate === "run" ? lineOf("update") : nothing,
+            ...(args.onDelete === "run" ? { delete: lineOf("delete") } : {}),
+            stdin: pulumi.secret(stdinOf(args)),
+            // Marked secret only to shorten previews: Pulumi shows a changed secret as one line.
+            // The `hideDiffs` option would not help, because Pulumi then prints all the other inputs.
+            triggers: followed.length === 0 ? triggers : pulumi.secret(triggers),
+            addPreviousOutputInEnv: false,
+        },
+        options: {
+            dependsOn: followed,
+            replaceOnChanges: [
+                ...(replacesOnChange(args) ? ["stdin"] : []),
+                ...(followed.length === 0 ? [] : ["triggers"]),
+            ],
+            deleteBeforeReplace: replacesOnChange(args) || args.surges !== true,
+        },
+    };
+}
+
+/**
+ * Whether a changed script is rerun by deleting and recreating the resource, so that a failed run is always retried. A
+ * failed in-place update would keep the old inputs in the state. If the user then reverted the change, Pulumi would see
+ * no diff and leave the machine half changed.
+ */
+export function replacesOnChange({ onCreate, onUpdate, onDelete }: StepArgs): boolean {
+    return onUpdate === "run" && onCreate === undefined && onDelete === undefined;
 }
 
 /**
@@ -103,7 +125,7 @@ export function idAsTrigger({ id }: pulumi.CustomResource): pulumi.Output<string
     return withoutDependencies(id);
 }
 
-function stdinOf({ script, values, httpProxy, onDelete }: RemoteScriptArgs): pulumi.Output<string> {
+function stdinOf({ script, values, httpProxy, onDelete }: StepArgs): pulumi.Output<string> {
     if (typeof script === "function") {
         return pulumi.output(values).apply(script);
     }
@@ -114,36 +136,17 @@ function stdinOf({ script, values, httpProxy, onDelete }: RemoteScriptArgs): pul
         .apply((all) => (onDelete === "run" ? step.script.pack(all) : packWithIntent(step.script, all)));
 }
 
-/**
- * Keeps RemoteScripts from running again if only their text has changed. `resources` are those of the Pulumi state, by
- * URN.
- */
-export function keepUnchangedSteps(
-    resources: Readonly<Record<string, { readonly outputs?: RunInputs }>>,
-): pulumi.ResourceTransformation {
-    const lastRuns = new Map(
-        Object.entries(resources).map(([urn, { outputs }]) => [urn.split("command:remote:Command::")[1], outputs]),
-    );
-    return ({ resource, name, props, opts }) => {
-        const last = lastRuns.get(name);
-        if (!(resource instanceof RemoteScript) || last === undefined) {
-            return undefined;
-        }
-        const desired = props as { readonly stdin: pulumi.Output<string>; readonly triggers: unknown };
-        // Resolve the triggers separately, so that stdin neither gets their dependencies nor becomes unknown with them.
-        const stdin = desired.stdin.apply(async (text) =>
-            stdinToSend(name, { stdin: text, triggers: await resolveOutputs(desired.triggers) }, last, process.env),
-        );
-        return { props: { ...props, stdin }, opts };
-    };
-}
-
 // The command for an action that does nothing. It must still read stdin, or the command provider reports an error.
-const nothing = "cat >/dev/null";
+export const nothing = "cat >/dev/null";
 
 /** The command that runs a compressed script from stdin as root. If `limitSeconds` is 0, there is no timeout. */
-export function commandLine(action: "create" | "update" | "delete", limitSeconds: number): string {
-    return `${unpack} | sudo --non-interactive timeout --kill-after=10 ${limitSeconds} bash -s -- ${action}`;
+export function commandLine(action: Action, limitSeconds: number): string {
+    return `${asRoot(limitSeconds)} ${action}`;
+}
+
+/** `commandLine` without the action. */
+export function asRoot(limitSeconds: number): string {
+    return `${unpack} | sudo --non-interactive timeout --kill-after=10 ${limitSeconds} bash -s --`;
 }
 
 function limits(seconds: number): pulumi.CustomTimeouts {

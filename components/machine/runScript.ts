@@ -7,7 +7,8 @@ import { onExit } from "signal-exit";
 import { resolveKnown } from "../../base/resolveOutputs";
 import { throughProxy } from "./httpProxy";
 import { loginValues } from "./login";
-import { commandLine, type RemoteScriptArgs } from "./remoteScript";
+import { isPeers, type Peers, peerValues, runOnPeer, type Target } from "./peers";
+import { asRoot, commandLine, type StepArgs } from "./remoteScript";
 import { Script } from "./script";
 import { silenceReport } from "./stuckSteps";
 
@@ -27,7 +28,8 @@ export interface RunOptions {
     readonly onLine?: (line: string) => void;
 }
 
-export interface RemoteRun extends Pick<RemoteScriptArgs, "connection" | "values" | "httpProxy" | "limitSeconds"> {
+export interface RemoteRun extends Pick<StepArgs, "values" | "httpProxy" | "limitSeconds"> {
+    readonly connection: Target;
     readonly script: Script;
 }
 
@@ -88,6 +90,11 @@ export async function runLocally(text: string, { signal, limitSeconds, onLine }:
  * the machine may be booting or its sshd may be throttling logins.
  */
 export async function runRemotely(run: RemoteRun, options: RunOptions): Promise<string> {
+    // The script times out on the machine, unless the machine hangs while its sshd still answers.
+    const limit = run.limitSeconds === 0 ? {} : { limitSeconds: run.limitSeconds + 60 };
+    if (isPeers(run.connection)) {
+        return runLocally(await textForPeers(run, run.connection), { ...limit, ...options });
+    }
     const { script, values } = throughProxy(run.httpProxy, run);
     const known = await resolveKnown({
         values,
@@ -101,8 +108,6 @@ export async function runRemotely(run: RemoteRun, options: RunOptions): Promise<
         REMOTE_INPUT: script.pack(known.values),
     });
     const login = known.login["LOGIN"] ?? "";
-    // The script times out on the machine, unless the machine hangs while its sshd still answers.
-    const limit = run.limitSeconds === 0 ? {} : { limitSeconds: run.limitSeconds + 60 };
     for (let attempt = 1; ; attempt += 1) {
         try {
             return await runLocally(text, { ...limit, ...options });
@@ -122,4 +127,16 @@ export async function runRemotely(run: RemoteRun, options: RunOptions): Promise<
             await setTimeout(retrySeconds * (500 + 1000 * Math.random()), undefined, { signal: options.signal });
         }
     }
+}
+
+async function textForPeers(run: RemoteRun, peers: Peers): Promise<string> {
+    const { script, values } = throughProxy(run.httpProxy, run);
+    const known = await resolveKnown({ values, logins: peerValues(peers) });
+    return runOnPeer.render({
+        ...known.logins,
+        NODE: known.values["NODE"] ?? script.name,
+        REMOTE_COMMAND: asRoot(run.limitSeconds),
+        REMOTE_INPUT: script.pack(known.values),
+        DELETE_IS_OPTIONAL: false,
+    });
 }

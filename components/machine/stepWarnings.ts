@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { resolveOutputs } from "../../base/resolveOutputs";
-import { RemoteScript } from "./remoteScript";
+import { isScriptStep, type ScriptStep } from "./peerScript";
 
 /** Extracts the warnings from a script's output. Each line `NODE: warning: TEXT` is returned as `NODE: TEXT`. */
 export function warningsIn(output: unknown): string[] {
@@ -15,14 +15,14 @@ export function warningsIn(output: unknown): string[] {
  */
 export function logStepWarnings(earlierOutputs: readonly unknown[]): pulumi.ResourceTransformation {
     const shown = new Set(earlierOutputs.flatMap(warningsIn));
-    const log = async (step: RemoteScript): Promise<void> => {
+    const log = async (step: ScriptStep): Promise<void> => {
         const output = await resolveOutputs(step.stdout).catch(() => undefined);
         for (const warning of warningsIn(output).filter((each) => !shown.has(each))) {
             await pulumi.log.warn(warning, step);
         }
     };
     return ({ resource }) => {
-        if (resource instanceof RemoteScript) {
+        if (isScriptStep(resource)) {
             // Defer `log`, because a transformation runs in the resource's constructor, before `stdout` is defined.
             queueMicrotask(() => void log(resource));
         }

@@ -22,8 +22,9 @@ import { setsServingCertificate } from "../../config/kubeletCertificates";
 import { adminKubeconfig } from "../pki/kubeconfig";
 import type { CertificateAndKey, Pki } from "../pki/pki";
 import { signerPatch } from "../pki/pkiFiles";
-import type { CredentialProvider, Endpoint, Platform } from "../platforms/platform";
+import { adminOf, type CredentialProvider, type Endpoint, type Platform } from "../platforms/platform";
 import type { Machine } from "../machine/machine";
+import type { Admin } from "../machine/peers";
 import type { Downloads } from "../machine/downloads";
 import { downloadLines, pauseImageOf } from "../../base/software";
 
@@ -74,8 +75,8 @@ export interface NodeContext extends Downloads {
     readonly isAdopted?: boolean;
     /** Identifies the snapshot that the cluster was last restored from; empty if it was never restored. */
     readonly origin: string;
-    /** The machine on which scripts run kubectl, using the secret `adminKubeconfig`. */
-    readonly admin: Machine;
+    /** Where scripts run kubectl, using the secret `adminKubeconfig`. */
+    readonly admin: Admin;
     readonly adminKubeconfig: pulumi.Output<string>;
 }
 
@@ -133,7 +134,7 @@ export function nodeContext(
         isAdopted,
         pki,
         origin,
-        admin: platform.admin,
+        admin: adminOf(platform),
         adminKubeconfig: adminKubeconfig(config.clusterName, platform.endpoint.forNodes, pki, "steps"),
     };
 }

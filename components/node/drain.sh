@@ -33,7 +33,7 @@ wait_for_pool_capacity() {
   wait_for "$turn_limit_seconds" "other nodes of the pool $POOL to be available" lock_if cordon_if_pool_has_room ||
     fail "pool $POOL has reached maxUnavailable: $LAST_SEEN" "those nodes are still being upgraded, or their upgrade failed" \
       "find out why they are still drained, then run \`pulumi up\` again"
-  flock --unlock 8
+  unlock_pool
 }
 
 # Cordons the node, unless the pool has reached maxUnavailable.

@@ -9,7 +9,8 @@ import { needsServingCertificate } from "./serving";
 import { type Machine, nodeNameOf } from "../machine/machine";
 import { kubeletCertificate } from "../pki/certificates";
 import { type CertificateAndKey, issue } from "../pki/pki";
-import { RemoteScript, type RemoteScriptArgs } from "../machine/remoteScript";
+import { type ScriptStep, scriptStep } from "../machine/peerScript";
+import type { RemoteScript, RemoteScriptArgs } from "../machine/remoteScript";
 import { reversibleSteps, runOf } from "./runStep";
 import { init } from "./scripts";
 import { admit, join, type NodeStep, prepare, settle, stepsOf } from "./stepList";
@@ -40,15 +41,15 @@ interface StepOptions extends Partial<Pick<RemoteScriptArgs, "follows" | "onUpda
 
 /** A control plane node. Its settings are registered as component inputs, so that a preview shows which ones change. */
 export class Node extends pulumi.ComponentResource {
-    readonly prepared: RemoteScript;
+    readonly prepared: ScriptStep;
     /** The resources that give this node the keys for encrypting Secrets. Empty if encryption is off. */
     readonly keys: readonly pulumi.Resource[];
     /** The resources of the steps between prepare.sh and the join, such as those that set kernel parameters. */
     readonly afterPrepare: readonly pulumi.Resource[];
     /** The resource that runs settle.sh, which applies the node's configuration. Set by `join()`. */
-    settled?: RemoteScript;
+    settled?: ScriptStep;
     /** The last step of a join or an update, which waits until this node is a Ready cluster member. Set by `join()`. */
-    member?: RemoteScript;
+    member?: ScriptStep;
 
     private readonly args: NodeArgs;
 
@@ -91,7 +92,7 @@ export class Node extends pulumi.ComponentResource {
      * Declares the resources that create the bootstrap token, join the node, reconcile its configuration and wait until
      * it is Ready. Returns the resource that runs `kubeadm join`.
      */
-    join({ removalMarker, dependsOn, settlesAfter }: JoinArgs): RemoteScript {
+    join({ removalMarker, dependsOn, settlesAfter }: JoinArgs): ScriptStep {
         const token = new random.RandomPassword(
             `${this.name}-token`,
             { length: 22, special: false, upper: false, keepers: { machine: this.args.machine.identity } },
@@ -152,9 +153,9 @@ export class Node extends pulumi.ComponentResource {
         return issue(`${this.name}-kubelet`, pki.ca("kubernetes"), certificate, this, machine.address);
     }
 
-    private declare(step: NodeStep, { token, ...more }: StepOptions, opts: pulumi.CustomResourceOptions): RemoteScript {
+    private declare(step: NodeStep, { token, ...more }: StepOptions, opts: pulumi.CustomResourceOptions): ScriptStep {
         const { identity, surges = false } = this.args.machine;
-        return new RemoteScript(
+        return scriptStep(
             `${this.name}-${step.name}`,
             { ...runOf(step, this.args, token), identity, surges, onUpdate: "run", ...more },
             { ...opts, parent: this },

@@ -3,15 +3,17 @@ import * as pulumi from "@pulumi/pulumi";
 import type { LocalScript } from "../machine/localScript";
 import { resourceNameOf } from "../machine/machine";
 import { reversibleStep } from "../machine/overSsh";
+import { avoiding } from "../machine/peers";
 import type { RemoteRun } from "../machine/runScript";
 import type { NodeArgs } from "./context";
-import { type NodeStep, stepsOf } from "./stepList";
+import { admit, type NodeStep, stepsOf } from "./stepList";
 
 /** The call of a step's script for one node. Only steps of the stages "join" and "finish" need the token. */
 export function runOf(step: NodeStep, node: NodeArgs, token = pulumi.output("")): RemoteRun {
     const { machine, context } = node;
+    const { connection } = step.runsOn === "admin" ? context.admin : machine;
     return {
-        connection: (step.runsOn === "admin" ? context.admin : machine).connection,
+        connection: step === admit ? avoiding(machine.name, connection) : connection,
         script: step.script(node),
         values: step.values(node, token),
         httpProxy: step.downloads === true ? context.httpProxy : undefined,

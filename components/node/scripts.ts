@@ -43,6 +43,7 @@ export const admit = new Script(
     "bootstrap-token.sh",
     "drained.sh",
     "empty-node.sh",
+    "lease.sh",
     "turn.sh",
     "evict.sh",
     "place.sh",
@@ -53,7 +54,14 @@ export const joinMember = join.with("proxy.sh", "wake-kubelet.sh", "etcdctl.sh",
 export const joinControlPlane = join.with("proxy.sh", "wake-kubelet.sh", "own-node.sh");
 export const storedAdmit = admit.with("close-connection.sh");
 export const storedJoin = join.with("own-node.sh", "close-connection.sh");
-export const drain = new Script("components/node/drain.sh", "kubectl.sh", "drained.sh", "empty-node.sh", "turn.sh");
+export const drain = new Script(
+    "components/node/drain.sh",
+    "kubectl.sh",
+    "drained.sh",
+    "empty-node.sh",
+    "lease.sh",
+    "turn.sh",
+);
 export const settleWorker = new Script(
     "components/node/settle.sh",
     "download.sh",

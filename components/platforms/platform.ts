@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { Machine } from "../machine/machine";
+import type { Connection, Machine } from "../machine/machine";
+import { type Admin, peersOf } from "../machine/peers";
 import type { Embedded } from "../machine/script";
 
 /** The addresses of the API server, as `host:port`. */
@@ -104,9 +105,11 @@ export interface Platform {
     readonly movingEndpoint?: readonly pulumi.Resource[];
     /**
      * The machine on which scripts run kubectl. On AWS, this is the bastion. Elsewhere it is the first load balancer,
-     * or the host named `admin` if the cluster has no load balancer machine.
+     * or the host named `admin` if the cluster has no load balancer machine. Undefined if it has neither.
      */
-    readonly admin: Machine;
+    readonly admin: Machine | undefined;
+    /** The user's own jump host, which is not a machine of the cluster. */
+    readonly jumpHost?: Connection | undefined;
     /** The URL of the platform's own software mirror, such as file:///opt/mirror. Overrides the config key `mirror`. */
     readonly mirror?: string;
     /** Kubelet and kube-proxy settings that this platform's machines need. */
@@ -137,4 +140,14 @@ export interface Platform {
         /** The autoscaling pools depend on these resources, so that the fixed nodes join first. */
         members: readonly pulumi.Resource[],
     ) => void;
+}
+
+export function adminOf({ admin, machines }: Platform): Admin {
+    const controlPlanes = machines.filter(({ role }) => role === "control-plane");
+    return admin ?? { name: "control planes", connection: peersOf(controlPlanes) };
+}
+
+/** All machines of a platform, each once. */
+export function machinesOf({ admin, loadBalancers, machines }: Platform): Machine[] {
+    return [...new Set([admin ?? [], loadBalancers, machines].flat())];
 }

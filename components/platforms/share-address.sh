@@ -11,7 +11,7 @@ main() {
   phase "configuring keepalived for the virtual IP $VIRTUAL_ADDRESS"
   shares_address || refuse_existing_keepalived
   save_desired_config
-  install_keepalived
+  command -v keepalived >/dev/null || install_packages keepalived
   put_file "$keepalived_config" 0600 "$(with_leaving_peers)"
   systemctl enable --quiet keepalived
   systemctl reload-or-restart keepalived ||
@@ -46,18 +46,6 @@ save_desired_config() {
     fail "$VIRTUAL_ADDRESS is not in the subnet of $interface, whose address is $ADDRESS" "a virtual address can only move within one subnet" \
       "choose a free address in the machines' subnet"
   put_file "$address_config" 0600 "\$interface=$interface"$'\n'"$CONFIG"
-}
-
-install_keepalived() {
-  ! command -v keepalived >/dev/null || return 0
-  phase "installing keepalived"
-  command -v apt-get >/dev/null ||
-    fail "keepalived is not installed, and apt-get is not available" "the machine is neither Debian nor Ubuntu" \
-      "install keepalived, then run \`pulumi up\` again"
-  wait_for 300 "apt-get update to succeed" apt-get --quiet update ||
-    fail "apt-get update failed: $LAST_SEEN" "another process holds apt's lock, or the package repositories are unreachable" \
-      "fix the reported error, then run \`pulumi up\` again"
-  DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=300 install --yes --quiet keepalived >/dev/null
 }
 
 # Prints the desired keepalived configuration, but keeps the VRRP peers that are being removed from the cluster. Those

@@ -9,7 +9,7 @@ import { Script } from "../machine/script";
 import { keepalivedConfig } from "./keepalivedConfig";
 import { type HttpProxy, throughProxy } from "../machine/httpProxy";
 
-const shareAddress = new Script("components/platforms/share-address.sh", "keepalived.sh");
+const shareAddress = new Script("components/platforms/share-address.sh", "keepalived.sh", "packages.sh");
 
 export interface VirtualAddressArgs {
     /** The virtual IPv4 address. */

@@ -6,7 +6,7 @@ import type { NodeContext } from "../node/context";
 import type { Progress } from "./rollout";
 import type { WorkerRecord } from "./rolloutPlan";
 
-const lock = new Script("components/workers/lock-rollout.sh", "kubectl.sh");
+const lock = new Script("components/workers/lock-rollout.sh", "kubectl.sh", "lease.sh");
 const record = new Script("components/workers/record-rollout.sh", "kubectl.sh");
 const lockedPrefix = "locked ";
 /** Keeps the JSON passed to `kubectl patch` below Linux's limit of 128 KiB per command-line argument. */

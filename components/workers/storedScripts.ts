@@ -12,11 +12,14 @@
 import * as pulumi from "@pulumi/pulumi";
 import { withoutDependencies } from "../../base/withoutDependencies";
 import { yamlDocument } from "../../base/yamlDocument";
+import { isMachine } from "../machine/peers";
 import { RemoteScript, type RemoteScriptArgs } from "../machine/remoteScript";
 import type { RemoteRun } from "../machine/runScript";
 import { assignments, gzip, quote, Script } from "../machine/script";
 import type { NodeArgs, NodeContext } from "../node/context";
 import { joinDocument } from "../node/documents";
+import { runOf } from "../node/runStep";
+import { admit } from "../node/stepList";
 import { storedAdmit, storedJoin } from "../node/scripts";
 import { admitValues, discovery, joinValues } from "../node/steps";
 
@@ -26,15 +29,18 @@ const joinPath = "/var/lib/pulumi-kubeadm/steps/join";
 
 type Call = Pick<RemoteScriptArgs, "connection" | "script" | "values">;
 
-/** Saves admit.sh, which creates bootstrap tokens, on the machine that runs kubectl. */
-export function storeAdmit(name: string, context: NodeContext, opts: pulumi.CustomResourceOptions): RemoteScript {
+/** Saves admit.sh on the admin machine, if there is one. Returns the resources to wait for before calling it. */
+export function storeAdmit(name: string, context: NodeContext, opts: pulumi.CustomResourceOptions): pulumi.Resource[] {
     const { admin, adminKubeconfig } = context;
+    if (!isMachine(admin)) {
+        return [];
+    }
     const text = pulumi.all([adminKubeconfig, clientKey(context)]).apply(([kubeconfig, key]) => {
         // Keep the private key off the disk: replace it in the kubeconfig with $CLIENT_KEY, which callers set.
         const expression = kubeconfig.split(key).map(quote).join('"$CLIENT_KEY"');
         return `KUBECONFIG_TEXT=${expression}\n${storedAdmit.text}`;
     });
-    return new RemoteScript(
+    const stored = new RemoteScript(
         name,
         {
             connection: admin.connection,
@@ -46,14 +52,20 @@ export function storeAdmit(name: string, context: NodeContext, opts: pulumi.Cust
         },
         opts,
     );
+    return [stored, admin.resource];
 }
 
 /** Builds the command that runs admit.sh to create a worker's bootstrap token. */
-export function admitCall(args: NodeArgs, token: pulumi.Output<string>): Call {
+export function admitCall(args: NodeArgs, token: pulumi.Output<string>): Call | RemoteRun {
+    const { admin } = args.context;
+    if (!isMachine(admin)) {
+        // No machine is certain to outlive the worker, so the state holds the whole script.
+        return runOf(admit, args, token);
+    }
     const values = Object.entries(admitValues(args, token)).filter(([name]) => name !== "KUBECONFIG_TEXT");
     // Wait for admit.sh to exist. If its machine was just replaced, Pulumi may still be uploading the script.
     return call(`until [[ -e ${admitPath} ]] || ((SECONDS > 300)); do sleep 1; done\nsource ${admitPath}\n`, {
-        connection: args.context.admin.connection,
+        connection: admin.connection,
         values: { ...Object.fromEntries(values), CLIENT_KEY: clientKey(args.context) },
     });
 }

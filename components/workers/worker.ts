@@ -3,6 +3,8 @@ import type { LimitFunction } from "p-limit";
 import { resolveKnown, resolveOutputs } from "../../base/resolveOutputs";
 import { whileEngineRuns } from "../machine/engineSignal";
 import { nodeNameOf, resourceNameOf } from "../machine/machine";
+import type { LoginPace } from "../machine/loginPace";
+import { scriptStep } from "../machine/peerScript";
 import { ProgramStep } from "../machine/programStep";
 import { RemoteScript } from "../machine/remoteScript";
 import { type RemoteRun, runRemotely } from "../machine/runScript";
@@ -22,6 +24,8 @@ export interface WorkerRuntime {
     readonly server: StepServer;
     /** Limits how many workers are configured concurrently, which caps the number of SSH connections. */
     readonly slots: LimitFunction;
+    /** Set if the program does not configure the machines' sshd. */
+    readonly pace?: LoginPace | undefined;
     /** Names of the nodes that existed after the last completed `pulumi up`. */
     readonly knownNodes: readonly string[];
     /** The start time of this `pulumi up`, in ISO 8601. */
@@ -72,21 +76,23 @@ export class Worker {
         const { args, parent, token, prepared } = this;
         const { identity, surges = false } = args.machine;
         const name = resourceNameOf(args.machine);
-        const reversible = reversibleSteps(args, prepared, parent);
+        const after = [...dependsOn, ...reversibleSteps(args, prepared, parent)];
         // Never change this resource's URN. If the URN changed, Pulumi would run the delete command, which drains the
         // node and removes it from the cluster.
-        const admitted = new RemoteScript(
-            `${name}-${steps.admit.name}`,
-            {
-                ...admitCall(args, token),
-                identity,
-                surges,
-                onUpdate: "run",
-                onDelete: "run",
-                limitSeconds: steps.admit.limitSeconds,
-            },
-            { parent, dependsOn: [...dependsOn, ...reversible], deletedWith: removalMarker },
-        );
+        const admit = (...turn: pulumi.Resource[]): pulumi.Resource =>
+            scriptStep(
+                `${name}-${steps.admit.name}`,
+                {
+                    ...admitCall(args, token),
+                    identity,
+                    surges,
+                    onUpdate: "run",
+                    onDelete: "run",
+                    limitSeconds: steps.admit.limitSeconds,
+                },
+                { parent, dependsOn: [...after, ...turn], deletedWith: removalMarker },
+            );
+        const admitted = this.runtime.pace?.declare([identity, after.map(({ urn }) => urn)], admit) ?? admit();
         return new RemoteScript(
             `${name}-${steps.join.name}`,
             { ...joinCall(args, token), identity, surges, onUpdate: "nothing", limitSeconds: steps.join.limitSeconds },

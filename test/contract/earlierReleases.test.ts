@@ -5,6 +5,7 @@ import { text } from "../../cli/review/text";
 import { EventLog } from "../e2e/support/events";
 import {
     fifthFormatRelease,
+    sixthFormatRelease,
     firstRelease,
     fourthFormatRelease,
     lastRelease,
@@ -25,6 +26,7 @@ const releases = [
     { commit: fourthFormatRelease, gains: "dev-state-claim", updates: "dev-state-record" },
     { commit: lastRelease, gains: "dev-state-claim", updates: "dev-state-record" },
     { commit: fifthFormatRelease, updates: "dev-state-record" },
+    { commit: sixthFormatRelease, updates: "dev-state-record" },
 ];
 
 /** Resources of a worker that the pool's rollout has superseded. Deleting them runs nothing. */

@@ -17,6 +17,8 @@ export const fourthFormatRelease = "09a46dd";
 export const lastRelease = "f1643023";
 /** The last commit with format 5. */
 export const fifthFormatRelease = "8b12ed45";
+/** The last commit with format 6. */
+export const sixthFormatRelease = "037113c0";
 
 /** Extracts a commit into a new folder. Skips the hook's suite if this clone lacks the commit. */
 export function programOf(commit: string, hook: Mocha.Context): string {

@@ -33,7 +33,9 @@ export function runOnSimulatedCluster(folder: string, stdin: unknown, action?: s
         return readFileSync(fixed, "utf8");
     }
     const packed = typeof stdin === "object" && stdin !== null && "value" in stdin ? stdin.value : stdin;
-    const [, inner = ""] = /^(?:REMOTE_SCRIPT|CLAIM|QUESTION)='(.*)'$/m.exec(unpacked(String(packed))) ?? [];
+    // The stdin of a PeerScript is the script itself.
+    const [, inner = String(packed)] =
+        /^(?:REMOTE_SCRIPT|CLAIM|QUESTION)='(.*)'$/m.exec(unpacked(String(packed))) ?? [];
     const env = { PATH: [folder, "/usr/local/bin", process.env.PATH].join(delimiter), SHLVL: "1" };
     const input = unpacked(inner).replace("/run/pulumi-kubeadm-claim", "lock");
     const options = { input, cwd: folder, env, encoding: "utf8", stdio: "pipe" } as const;

@@ -15,7 +15,7 @@ import { parseEntries, roleOf, type SeenMachine } from "./seen";
 const script = new Script("cli/commands/adopt/read-machine.sh");
 const limitSeconds = 150;
 
-type Access = Pick<ClusterConfig, "hosts" | "hostsKey" | "hostsBastion" | "withoutNodes">;
+type Access = Pick<ClusterConfig, "hosts" | "hostsKey" | "hostsBastion" | "hostsJumpHost" | "withoutNodes">;
 
 /**
  * Collects files and system details from every machine over SSH. The private key (`hostsKey`) is loaded into a
@@ -43,8 +43,11 @@ export async function readMachines(access: Access, folder: string, userAgent = "
 async function readWithAgent(access: Access, folder: string, socket: string): Promise<SeenMachine[]> {
     const hosts = Object.entries(access.hosts).filter(([name]) => !access.withoutNodes.includes(name));
     const knownHosts = join(folder, "known_hosts");
-    writeFileSync(knownHosts, hosts.map(([name, { hostKey }]) => `${name} ${hostKey}\n`).join(""));
-    const bastion = hosts.find(([name]) => name === access.hostsBastion);
+    const { hostsJumpHost } = access;
+    const own: [string, HostSettings][] =
+        hostsJumpHost === undefined ? [] : [["jump-host", { ...hostsJumpHost, address: hostsJumpHost.host }]];
+    writeFileSync(knownHosts, [...hosts, ...own].map(([name, { hostKey }]) => `${name} ${hostKey}\n`).join(""));
+    const bastion = own[0] ?? hosts.find(([name]) => name === access.hostsBastion);
     const jump = bastion && ["ssh", "-W", "%h:%p", ...login(...bastion, knownHosts)].map(quote).join(" ");
     const problems: string[] = [];
     const read = async ([name, host]: [string, HostSettings]): Promise<SeenMachine> => {

@@ -15,7 +15,7 @@ const commands = {
 
 /**
  * Performs one step of a machine's reboot. To drain or uncordon the node, it runs kubectl over SSH on the machine used
- * for cluster administration, such as the HAProxy machine or the bastion.
+ * for cluster administration, such as the HAProxy machine or the bastion, or else on a control plane.
  */
 export async function act(
     { machines, endpoint }: Described,
@@ -30,7 +30,9 @@ export async function act(
     if (machine.role === "etcd") {
         return;
     }
-    const admin = machines.find(isInFront);
+    const controlPlanes = machines.filter(({ role }) => role === "control-plane");
+    const admin =
+        machines.find(isInFront) ?? controlPlanes.find(({ name }) => name !== machine.name) ?? controlPlanes[0];
     if (admin === undefined) {
         throw new Error(
             "the stack's outputs do not list a machine that can run kubectl; run npm start to finish setting up the cluster",

@@ -5,7 +5,7 @@ import { overrideDownloads, type Overrides } from "../../../base/overrides";
 import { fileDownloads, helmDownloads, type PinnedFile } from "../../../base/addonSoftware";
 import { yamlDocument } from "../../../base/yamlDocument";
 import { type Downloads, downloadValues } from "../../machine/downloads";
-import type { Machine } from "../../machine/machine";
+import type { Admin } from "../../machine/peers";
 import type { Values } from "../../machine/remoteScript";
 import { runRemotely } from "../../machine/runScript";
 import { Script } from "../../machine/script";
@@ -38,7 +38,7 @@ export interface AdminClient {
 
 export interface AdminAccess extends Downloads {
     readonly software: Overrides | undefined;
-    readonly admin: Machine;
+    readonly admin: Admin;
     readonly adminKubeconfig: pulumi.Output<string>;
 }
 

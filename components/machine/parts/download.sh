@@ -92,7 +92,9 @@ place() {
   if [[ $MIRROR_STAYS == true ]]; then
     ln --symbolic --force "$file" "$2"
   else
-    install -D --mode 0755 "$file" "$2"
+    # Replace the file atomically, because another step may be running it.
+    install -D --mode 0755 "$file" "$2.new"
+    mv "$2.new" "$2"
   fi
 }
 

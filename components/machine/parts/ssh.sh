@@ -11,7 +11,7 @@ on_machine() (
   folder=$(mktemp -d "$(temporary_root)/pulumi-kubeadm.XXXXXX") || exit
   trap 'rm -rf "$folder"' EXIT
   echo "$KNOWN_HOSTS" >"$folder/known_hosts"
-  options=(-F none -o BatchMode=yes -o ConnectTimeout=20 -o ServerAliveInterval=5 -o ServerAliveCountMax=3
+  options=(-F none -o BatchMode=yes -o ConnectTimeout="${connect_seconds:-20}" -o ServerAliveInterval=5 -o ServerAliveCountMax=3
     -o LogLevel=ERROR -o StrictHostKeyChecking=yes -o GlobalKnownHostsFile=none
     -o UserKnownHostsFile="$folder/known_hosts")
   [[ -n $LOGIN_KEY ]] || options+=(-o IdentityFile=none -o ForwardAgent=no)
@@ -31,6 +31,18 @@ on_machine() (
     add_key() { local private_key; IFS= read -r -d "" private_key && echo "$private_key" | ssh-add -q -; }
     add_key && add_key && ssh "$@"' bash "${options[@]}" "$LOGIN" "$1" < <(keys_and_input) || exit
 )
+
+# is_throttled OUTPUT: whether sshd dropped the connection before the login, as it does beyond MaxStartups.
+# ssh calls a machine behind a jump host UNKNOWN, and prints the same message if that machine is down.
+is_throttled() {
+  local dropped='Connection (closed|reset) by [0-9a-f.:]+ port'
+  [[ $1 =~ $dropped ]]
+}
+
+# The pause is random, so that logins that sshd dropped together do not all retry at once.
+pause_for_sshd() {
+  sleep "$((RANDOM % 4)).$((RANDOM % 9 + 1))"
+}
 
 # Clears the ERR trap, because it is no failure if ssh exits without reading all of its input.
 keys_and_input() {

@@ -18,7 +18,7 @@ remove_node() {
     wait_for "$pool_limit_seconds" "the pool $POOL to have enough available nodes without $NODE" lock_if leave_pool ||
       fail "too many nodes of the pool $POOL would be unavailable: $LAST_SEEN" "other nodes are NotReady, cordoned, or still joining" \
         "repair or remove those nodes, or raise the pool's maxUnavailable"
-    flock --unlock 8
+    unlock_pool
   fi
   if reports_ready; then
     state=alive

@@ -34,7 +34,7 @@ clear_predecessor() {
   delete_mirror_pods "$1"
   remove_member "$2" ||
     fail "could not remove the etcd member of $1: $LAST_SEEN" "another member is missing or not healthy" "repair the other members first"
-  flock --unlock 8
+  unlock_pool
 }
 
 # Removes etcd learners left by abandoned joins, because they would block this node's join.

@@ -25,7 +25,18 @@ lock_if() {
     echo "another node of the pool $POOL is joining, being drained or leaving"
     return 1
   fi
+  if ! take_lease "pool-$POOL"; then
+    flock --unlock 8
+    return 1
+  fi
   "$1" && return
-  flock --unlock 8
+  unlock_pool
+  # Leave the scripts on other control planes enough time to take the Lease.
+  [[ -z ${peer_name:-} ]] || sleep 2
   return 1
+}
+
+unlock_pool() {
+  release_lease "pool-$POOL"
+  flock --unlock 8
 }

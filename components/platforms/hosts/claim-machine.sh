@@ -41,6 +41,8 @@ refuse_claimed_machine() {
 }
 
 take_machine() {
+  local had_ip
+  had_ip=$(command -v ip) || true
   await_address
   if [[ -n $claimed_as ]]; then
     # If the machine runs etcd, refuse to reuse it under another node name. The Pulumi program checks this too, but only
@@ -54,6 +56,8 @@ take_machine() {
   fi
   [[ -n $claimed_by ]] || refuse_used_machine
   refuse_read_only_system
+  install_missing_packages
+  [[ -n $had_ip ]] || await_address
   put_file "$machine_of" 0644 "$CLUSTER"$'\n'"$IDENTITY"$'\n'"$NODE"
 }
 

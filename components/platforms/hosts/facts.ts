@@ -4,12 +4,15 @@ import { type Effect, effectOn } from "../../../config/effects";
 import { endpointParts } from "../../../config/rules/addresses";
 import { differs, type PlatformChanges, type PlatformFacts } from "../platformDefinition";
 import { type MachineIdentities, machineIdentities } from "./identity";
-import { dualStackHosts } from "./rules";
+import { dualStackHosts, endpointMachine } from "./rules";
+import type { HostSettings } from "./settings";
 
 /** Settings of the `hosts` platform, saved as a stack output so that the next `pulumi up` can detect changes. */
 export interface HostsFacts extends PlatformFacts, MachineIdentities {
-    /** The DNS name or IP address at which users reach the load balancer, if the cluster has one. */
+    /** The DNS name or IP address at which users reach the load balancer, or a control plane that is the endpoint. */
     readonly loadBalancerHost?: string;
+    /** The SSH logins of the control planes and etcd members. Set only if the cluster has no admin machine. */
+    readonly peerLogins?: Readonly<Record<string, string>>;
     /** The virtual IP, if there is one. */
     readonly virtualAddress?: string;
     /** The IPv6 address of each node in a dual-stack cluster. */
@@ -19,7 +22,9 @@ export interface HostsFacts extends PlatformFacts, MachineIdentities {
 export function hostsFacts(config: ClusterConfig): HostsFacts {
     const { controlPlaneEndpoint: endpoint, virtualAddress } = config;
     const balancer = config.hosts[loadBalancer];
-    const own = balancer === undefined ? undefined : (virtualAddress ?? balancer.host ?? balancer.address);
+    const served =
+        balancer ?? ((endpoint ?? virtualAddress) === undefined ? config.hosts[endpointMachine(config)] : undefined);
+    const own = served === undefined ? undefined : (virtualAddress ?? served.host ?? served.address);
     const front = balancer ?? config.hosts[admin];
     const ipv6 = dualStackHosts(config).map(([name, host]) => [name, host.ipv6Address ?? ""] as const);
     return {
@@ -27,17 +32,30 @@ export function hostsFacts(config: ClusterConfig): HostsFacts {
         // precedence over the load balancer's own address.
         ...(own === undefined ? {} : { loadBalancerHost: endpoint === undefined ? own : endpointParts(endpoint).host }),
         ...(virtualAddress === undefined ? {} : { virtualAddress }),
-        ...(front === undefined
-            ? {}
-            : { adminLogin: `${front.user}@${front.host ?? front.address}:${front.port ?? 22}` }),
+        ...(front === undefined ? { peerLogins: peerLogins(config) } : { adminLogin: loginText(config, front) }),
         ...(ipv6.length === 0 ? {} : { ipv6Addresses: Object.fromEntries(ipv6) }),
         ...machineIdentities(config),
     };
 }
 
+function peerLogins(config: ClusterConfig): Record<string, string> {
+    const peers = Object.entries(config.hosts).filter(([name]) => /^(control-plane|etcd)-\d+$/.test(name));
+    return Object.fromEntries(peers.map(([name, host]) => [name, loginText(config, host)]));
+}
+
+function loginText(
+    { hostsJumpHost: jump }: ClusterConfig,
+    { user, address, host = address, port = 22 }: HostSettings,
+): string {
+    const route = jump === undefined ? "" : ` through ${jump.user}@${jump.host}:${jump.port} ${jump.hostKey}`;
+    return `${user}@${host}:${port}${route}`;
+}
+
 export function hostsChanges(before: HostsFacts, after: HostsFacts): PlatformChanges {
     return {
-        operatorKeys: differs("loadBalancerHost", before, after) ? ["hosts load-balancer"] : [],
+        operatorKeys: differs("loadBalancerHost", before, after)
+            ? [after.peerLogins ? "hosts" : "hosts load-balancer"]
+            : [],
         ...(before.virtualAddress === after.virtualAddress ? {} : addressChanges(before, after)),
     };
 }

@@ -1,7 +1,7 @@
 import { admin, loadBalancer, secondLoadBalancer } from "../../../base/machinesInFront";
 import type { PlatformDefinition } from "../platformDefinition";
 import { hostsChanges, hostsFacts } from "./facts";
-import { hostRules } from "./rules";
+import { endpointMachine, hostRules } from "./rules";
 
 /** Implements `platform: hosts`, which builds the cluster on existing machines over SSH. */
 export const hosts: PlatformDefinition = {
@@ -13,7 +13,7 @@ export const hosts: PlatformDefinition = {
     nodeNameSuffix: 0,
     defaults: {},
     rules: hostRules,
-    endpointHost: ({ hosts: given, virtualAddress }) => virtualAddress ?? given[loadBalancer]?.address ?? "",
+    endpointHost: (config) => config.virtualAddress ?? config.hosts[endpointMachine(config)]?.address ?? "",
     facts: hostsFacts,
     changes: hostsChanges,
     assignHosts: () => ({}),

@@ -84,7 +84,7 @@ export function machineIdentities(
  * if Pulumi has yet to create or rebuild the machine or its bastion.
  */
 export function configuredConnection(config: ClusterConfig, name: string): Connection | undefined {
-    const { hosts, hostsKey: privateKey, hostsBastion: bastion = name } = config;
+    const { hosts, hostsKey: privateKey, hostsJumpHost: jumpHost, hostsBastion: bastion = name } = config;
     const settings = hosts[name];
     if (settings === undefined || settings.identity === pendingIdentity) {
         return undefined;
@@ -93,7 +93,7 @@ export function configuredConnection(config: ClusterConfig, name: string): Conne
     const key = privateKey === undefined ? {} : { privateKey };
     const direct = { host, ...(port === undefined ? {} : { port }), user, hostKey, ...key };
     if (bastion === name) {
-        return direct;
+        return jumpHost === undefined ? direct : { ...direct, proxy: { ...jumpHost, ...key } };
     }
     const proxy = configuredConnection(config, bastion);
     return proxy === undefined ? undefined : { ...direct, proxy };

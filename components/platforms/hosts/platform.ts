@@ -3,59 +3,22 @@ import * as random from "@pulumi/random";
 import { isDualStack } from "../../../base/subnet";
 import type { ClusterConfig } from "../../../config/clusterConfig";
 import { admin, loadBalancer, secondLoadBalancer } from "../../../base/machinesInFront";
-import type { HostSettings } from "./settings";
+import { type HostInputs, HostMachine, type HostMachineArgs, type HostSpec } from "./machine";
+import type { JumpHost } from "./settings";
+import { endpointMachine } from "./rules";
 import { poolsOf } from "../../../config/pools";
 import { etcdNames } from "../../../config/rules/etcd";
-import { LocalScript } from "../../machine/localScript";
-import { loginValues } from "../../machine/login";
-import { overSshAfterBoot } from "../../machine/overSsh";
-import { readScript, Script } from "../../machine/script";
 import type { Endpoint, IngressEndpoint, MachineRecords, Platform } from "../platform";
-import { knownHosts, type Machine, type Role } from "../../machine/machine";
+import { type Connection, knownHosts, type Machine, type Role } from "../../machine/machine";
 import { VirtualAddress } from "../virtualAddress";
 import type { HttpProxy } from "../../machine/httpProxy";
 import { proxyOf } from "../../../config/proxy";
 
-const claimMachine = new Script(
-    "components/platforms/hosts/claim-machine.sh",
-    "await-address.sh",
-    "used-machine.sh",
-    "registry-mirror.sh",
-    "clear-machine.sh",
-    "keepalived.sh",
-);
-const takeOverMachine = claimMachine.with("take-over.sh");
-const nameCheck = readScript("components/platforms/hosts/refuse-if-replaced.sh").trimEnd();
-
-/** A machine's SSH settings as Pulumi inputs, which may be unknown until the machine is created. */
-export type HostInputs = {
-    readonly [Field in keyof HostSettings]: pulumi.Input<Exclude<HostSettings[Field], undefined>>;
-};
-
-/** An existing machine and its role in the cluster. */
-export interface HostSpec extends HostInputs {
-    readonly name: string;
-    readonly role: Role;
-    readonly pool: string;
-    /** How many times this machine has been replaced through the config key `replace`. */
-    readonly generation: number;
-    /**
-     * The machine's ID, based on its first SSH host key. If the ID changes, Pulumi replaces the machine.
-     * @default the current SSH host key
-     */
-    readonly claimedAs?: string | undefined;
-    /**
-     * The value of the config key `adoption`. Set only if the machine was part of an existing cluster that this stack
-     * took over. With `adoption: observe`, the stack neither marks the machine as its own nor wipes it on deletion.
-     */
-    readonly adoption?: ClusterConfig["adoption"];
-}
-
 export interface HostsPlatformArgs {
     readonly clusterName: string;
     readonly nodes: readonly HostSpec[];
-    /** The machine that runs kubectl: `load-balancer`, or `admin` if the cluster has no HAProxy machine. */
-    readonly admin: HostSpec;
+    /** The machine that runs kubectl: `load-balancer`, or `admin` if the cluster has no HAProxy machine. Optional. */
+    readonly admin: HostSpec | undefined;
     /** The second HAProxy machine, which shares the virtual IP with the first. */
     readonly secondLoadBalancer: HostSpec | undefined;
     /** The virtual IP, shared by the load balancers or, if there are none, by the control planes. */
@@ -73,6 +36,8 @@ export interface HostsPlatformArgs {
     readonly loginKey: pulumi.Input<string> | undefined;
     /** Whether SSH connections to the other machines use `admin` as a jump host. */
     readonly overAdmin: boolean;
+    /** The user's own jump host for all machines. */
+    readonly jumpHost?: pulumi.Input<JumpHost> | undefined;
     /** The id of the last etcd restore, as "<count>: <snapshot>, sha256 <checksum>"; empty if there was none. */
     readonly origin: string;
     /** A resource that Pulumi replaces whenever an etcd snapshot is restored. All machines depend on it. */
@@ -85,6 +50,7 @@ export interface HostsPlatformArgs {
 export interface ComponentHostInputs {
     readonly hosts: Readonly<Record<string, HostInputs>>;
     readonly hostsKey: pulumi.Input<string> | undefined;
+    readonly jumpHost: pulumi.Input<JumpHost> | undefined;
     /** The `host:port` at which nodes reach the API server. */
     readonly endpoint: pulumi.Input<string>;
     readonly prefix: string;
@@ -129,11 +95,13 @@ export function createHostsPlatform(
         };
     };
     const balancer = hosts[loadBalancer];
+    const front = hosts[endpointMachine(config)];
+    const adminSpec = admin in hosts ? specOf(admin, "bastion", admin) : undefined;
     const forOperator =
-        balancer === undefined || config.controlPlaneEndpoint !== undefined || config.virtualAddress !== undefined
+        front === undefined || config.controlPlaneEndpoint !== undefined || config.virtualAddress !== undefined
             ? endpoint
             : pulumi
-                  .all([endpoint, balancer.address, balancer.host])
+                  .all([endpoint, front.address, front.host])
                   .apply(([text, address, host]) => text.replace(address, host ?? address));
     const platform = {
         clusterName: config.clusterName,
@@ -141,8 +109,7 @@ export function createHostsPlatform(
             ...etcdNames(config).map((name) => specOf(name, "etcd", "etcd")),
             ...poolsOf(config).flatMap(({ name: pool, role, nodes }) => nodes.map((name) => specOf(name, role, pool))),
         ],
-        admin:
-            balancer === undefined ? specOf(admin, "bastion", admin) : specOf(loadBalancer, loadBalancer, loadBalancer),
+        admin: balancer === undefined ? adminSpec : specOf(loadBalancer, loadBalancer, loadBalancer),
         secondLoadBalancer:
             secondLoadBalancer in hosts ? specOf(secondLoadBalancer, loadBalancer, secondLoadBalancer) : undefined,
         virtualAddress: config.virtualAddress,
@@ -153,6 +120,7 @@ export function createHostsPlatform(
         endpoint: pulumi.output({ forNodes: endpoint, forOperator }),
         loginKey: config.hostsAgent === true ? undefined : (given?.hostsKey ?? config.hostsKey),
         overAdmin: config.hostsBastion !== undefined,
+        jumpHost: given?.jumpHost ?? config.hostsJumpHost,
         origin: restore.origin,
         data,
     };
@@ -176,7 +144,8 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
     readonly ingress: pulumi.Output<IngressEndpoint> | undefined;
     readonly wayToEndpoint: readonly pulumi.Resource[];
     readonly movingEndpoint: readonly pulumi.Resource[];
-    readonly admin: Machine;
+    readonly admin: Machine | undefined;
+    readonly jumpHost: Connection | undefined;
     readonly loginKey: pulumi.Output<string>;
     readonly knownHosts: pulumi.Output<string>;
     readonly kubelet = {};
@@ -185,37 +154,44 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
 
     constructor(name: string, args: HostsPlatformArgs, opts?: pulumi.ComponentResourceOptions) {
         super("kubeadm:platforms:Hosts", name, {}, opts);
-        const { origin, mayBeBooting, prefix = "" } = args;
+        const { origin, httpProxy, mayBeBooting, prefix = "" } = args;
         this.loginKey = pulumi.secret(args.loginKey ?? "");
         const loginKey = args.loginKey === undefined ? undefined : this.loginKey;
         // A random id, stored on each machine, that distinguishes this cluster from others of the same name.
         const id = new random.RandomId(`${name}-id`, { byteLength: 8 }, { parent: this });
         const cluster = pulumi.interpolate`${args.clusterName} ${id.hex}`;
-        const machine = (spec: HostSpec, over: Machine | undefined, after: pulumi.Resource[] = []): Machine =>
+        const machine = (spec: HostSpec, over: HostMachineArgs["over"], after: pulumi.Resource[] = []): Machine =>
             new HostMachine(
                 `${name}-${spec.name}`,
-                { spec, origin, loginKey, cluster, over, prefix, mayBeBooting },
+                { spec, origin, loginKey, cluster, over, prefix, httpProxy, mayBeBooting },
                 { parent: this, dependsOn: [args.data, ...after] },
             ).machine;
 
-        this.admin = machine(args.admin, undefined);
-        const over = args.overAdmin ? this.admin : undefined;
+        this.jumpHost = args.jumpHost && jumpConnection(args.jumpHost, loginKey);
+        const jump = this.jumpHost && { name: "hostsJumpHost", connection: this.jumpHost };
+        const admins = args.admin === undefined ? [] : [machine(args.admin, jump)];
+        const adminResources = admins.map(({ resource }) => resource);
+        this.admin = admins[0];
+        const over = args.overAdmin ? this.admin : jump;
         const second = args.secondLoadBalancer === undefined ? [] : [machine(args.secondLoadBalancer, over)];
-        this.loadBalancers = args.admin.role === "load-balancer" ? [this.admin, ...second] : [];
+        this.loadBalancers = args.admin?.role === "load-balancer" ? [...admins, ...second] : [];
         // In a running cluster, make the nodes wait for `admin`, the machine that runs kubectl. Otherwise Pulumi could
         // wipe `admin` in the middle of draining a node.
-        const after = args.isRunning ? [this.admin.resource] : [];
+        const after = args.isRunning ? adminResources : [];
         this.machines = args.nodes.map((spec) => machine(spec, over, after));
-        const shares = args.admin.adoption === "observe" ? [] : this.shareAddress(args);
+        const shares = (args.admin ?? args.nodes[0])?.adoption === "observe" ? [] : this.shareAddress(args);
         // Nodes wait for keepalived (`shares`) before they join, except in a running cluster without load balancers.
         // There keepalived runs on the control planes, and replacing control planes A and B would deadlock:
         // - The new A waits for keepalived on all control planes, including the new B.
         // - The new B is set up only after the new A has joined, to keep etcd's quorum.
         this.movingEndpoint = this.loadBalancers.length > 0 || !args.isRunning ? shares : [];
-        this.wayToEndpoint = [this.admin.resource, ...this.movingEndpoint];
-        this.knownHosts = knownHosts([this.admin, ...second, ...this.machines]);
+        this.wayToEndpoint = [...adminResources, ...this.movingEndpoint];
+        this.knownHosts = knownHosts([...admins, ...second, ...this.machines]);
         this.endpoint = pulumi.output(args.endpoint);
-        this.ingress = args.hasIngress === true ? ingressOf(args, this.loadBalancers) : undefined;
+        this.ingress =
+            args.hasIngress === true
+                ? args.admin && ingressOf(args.virtualAddress, args.admin, this.loadBalancers)
+                : undefined;
         this.registerOutputs();
     }
 
@@ -238,8 +214,14 @@ export class HostsPlatform extends pulumi.ComponentResource implements Platform 
     }
 }
 
+function jumpConnection(jumpHost: pulumi.Input<JumpHost>, privateKey: pulumi.Output<string> | undefined): Connection {
+    const { host, port, user, hostKey } = pulumi.output(jumpHost);
+    return { host, port, user, hostKey, ...(privateKey === undefined ? {} : { privateKey }) };
+}
+
 function ingressOf(
-    { virtualAddress, admin: balancer }: HostsPlatformArgs,
+    virtualAddress: string | undefined,
+    balancer: HostSpec,
     balancers: readonly Machine[],
 ): pulumi.Output<IngressEndpoint> {
     const host = virtualAddress ?? balancer.host ?? balancer.address;
@@ -248,94 +230,4 @@ function ingressOf(
         urls: { http: pulumi.interpolate`http://${host}`, https: pulumi.interpolate`https://${host}` },
         proxies: balancers.map(({ address }) => address),
     });
-}
-
-interface HostMachineArgs {
-    readonly spec: HostSpec;
-    readonly origin: string;
-    readonly loginKey: pulumi.Output<string> | undefined;
-    /** The cluster name and id, which are written to the machine to mark this cluster as its owner. */
-    readonly cluster: pulumi.Output<string>;
-    /** The SSH jump host; undefined if this computer connects directly. */
-    readonly over: Machine | undefined;
-    readonly prefix: string;
-    readonly mayBeBooting: boolean;
-}
-
-/**
- * Reserves an existing machine for this stack. Creating the resource marks the machine as in use; deleting the resource
- * wipes the cluster's data from the machine.
- */
-class HostMachine extends pulumi.ComponentResource {
-    readonly machine: Machine;
-
-    constructor(
-        name: string,
-        { spec, origin, loginKey, cluster, over, prefix, mayBeBooting }: HostMachineArgs,
-        opts: pulumi.ComponentResourceOptions,
-    ) {
-        const { name: node, role, pool, address, host = address, port, user, hostKey } = spec;
-        const claimedAs = pulumi.output(hostKey).apply((key) => spec.claimedAs ?? key);
-        const identity = { address, hostKey: claimedAs, ...replacementInputs(spec, origin) };
-        const identityText = pulumi.output(identity).apply((parts) => Object.values(parts).join(" "));
-        const way = { host, ...(port === undefined ? {} : { port }), user };
-        const description = { ...way, ...(over === undefined ? {} : { over: over.name }), ...identity };
-        super("kubeadm:platforms:HostMachine", name, description, opts);
-
-        const proxy = over === undefined ? {} : { proxy: over.connection };
-        const connection = { ...way, ...(loginKey === undefined ? {} : { privateKey: loginKey }), hostKey, ...proxy };
-        const script = spec.adoption === undefined ? claimMachine : takeOverMachine;
-        const claim = (): LocalScript =>
-            new LocalScript(
-                name,
-                {
-                    script: overSshAfterBoot,
-                    values: {
-                        NODE: node,
-                        MAY_BE_BOOTING: mayBeBooting,
-                        REMOTE_SCRIPT: pulumi.all([cluster, identityText, address]).apply(([text, own, ip]) =>
-                            script.pack({
-                                NODE: node,
-                                CLUSTER: text,
-                                IDENTITY: own,
-                                ADDRESS: ip,
-                                ROLE: role,
-                                NAME_CHECK: nameCheck,
-                            }),
-                        ),
-                        ...loginValues(connection),
-                    },
-                    triggers: Object.entries(identity).map(([part, value]) => pulumi.interpolate`${part} ${value}`),
-                    deletesWithLatest: true,
-                },
-                pulumi.mergeOptions({ parent: this }, { dependsOn: opts.dependsOn ?? [] }),
-            );
-        const resource = spec.adoption === "observe" ? undefined : claim();
-        this.machine = {
-            name: node,
-            ...(prefix === "" ? {} : { prefix }),
-            role,
-            pool,
-            isCleared: true,
-            connection,
-            address: pulumi.output(address),
-            ipv6Address: spec.ipv6Address,
-            // `resource` marks the machine as in use, and wipes the machine when deleted. Its ID is included only so
-            // that everything on the machine depends on `resource`.
-            identity: pulumi.all([resource?.id, identityText]).apply(([, text]) => text),
-            resource: resource ?? this,
-        };
-        this.registerOutputs();
-    }
-}
-
-/**
- * Returns replacement triggers. When one changes, Pulumi wipes the machine and sets it up again.
- * `generation` counts the replacements that the user requested. `origin` is the id of the last etcd restore.
- */
-function replacementInputs({ generation }: HostSpec, origin: string): Readonly<Record<string, number | string>> {
-    return {
-        ...(generation === 0 ? {} : { generation }),
-        ...(origin === "" ? {} : { restore: origin }),
-    };
 }

@@ -28,6 +28,11 @@ export function dualStackHosts(config: ClusterConfig): [string, HostSettings][] 
     return Object.entries(config.hosts).filter(([name]) => nodes.includes(name));
 }
 
+/** The machine whose address is the endpoint, unless `controlPlaneEndpoint` or `virtualAddress` is set. */
+export function endpointMachine({ hosts: given }: ClusterConfig): string {
+    return loadBalancer in given ? loadBalancer : "control-plane-1";
+}
+
 function members(config: ClusterConfig): string[] {
     return [...etcdNames(config), ...poolsOf(config).flatMap(({ nodes }) => nodes)];
 }
@@ -89,18 +94,20 @@ function nameRules(config: ClusterConfig): string[] {
     ];
 }
 
-function adminRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: ClusterConfig): string[] {
+function adminRules({
+    hosts: given,
+    controlPlaneNodes,
+    controlPlaneEndpoint,
+    virtualAddress,
+}: ClusterConfig): string[] {
     const [balances, administers] = [loadBalancer in given, admin in given];
     if (balances && administers) {
         return [`hosts: kubectl runs on "${loadBalancer}", so the machine "${admin}" is not needed; remove its entry`];
     }
-    if (!balances && !administers) {
-        return [
-            `hosts: add either a machine named ${loadBalancer} to run HAProxy, ` +
-                `or, if you have your own load balancer, a machine named ${admin} to run kubectl`,
-        ];
-    }
-    return administers && controlPlaneEndpoint === undefined && virtualAddress === undefined
+    return !balances &&
+        (administers || controlPlaneNodes > 1) &&
+        controlPlaneEndpoint === undefined &&
+        virtualAddress === undefined
         ? [
               `controlPlaneEndpoint: is missing, and "hosts" has no ${loadBalancer} entry; set controlPlaneEndpoint to the address of your own load balancer ` +
                   "(for example api.example.com:6443), or set virtualAddress",
@@ -108,8 +115,16 @@ function adminRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: Clus
         : [];
 }
 
-/** Checks that `hostsBastion`, the SSH jump host, names an entry of `hosts`. */
-function bastionRules({ hosts: given, hostsBastion }: ClusterConfig): string[] {
+/** Checks the SSH jump host: `hostsJumpHost`, or `hostsBastion`, which must name an entry of `hosts`. */
+function bastionRules({ hosts: given, hostsBastion, hostsJumpHost }: ClusterConfig): string[] {
+    if (hostsJumpHost !== undefined) {
+        return [
+            ...(hostsBastion === undefined
+                ? []
+                : ["hostsJumpHost: cannot be combined with hostsBastion; remove one of them"]),
+            ...loginProblems(hostsJumpHost).map((problem) => `hostsJumpHost: ${problem}`),
+        ];
+    }
     const [other] = [loadBalancer, admin].filter((name) => name in given);
     return hostsBastion === undefined || hostsBastion in given
         ? []
@@ -144,9 +159,14 @@ function endpointRules({ hosts: given, controlPlaneEndpoint, virtualAddress }: C
 }
 
 function hostProblems(config: ClusterConfig, name: string, settings: HostSettings): string[] {
-    const { address, host, port, user, hostKey } = settings;
+    const address = addressProblem(config, settings.address);
+    return [...(address === undefined ? [] : [`address: ${address}`]), ...loginProblems(settings)].map(
+        (problem) => `hosts: ${name}: ${problem}`,
+    );
+}
+
+function loginProblems({ host, port, user, hostKey }: Omit<HostSettings, "address">): string[] {
     const problems = [
-        ["address", addressProblem(config, address)],
         [
             "host",
             host === undefined || isHost(host)
@@ -157,14 +177,13 @@ function hostProblems(config: ClusterConfig, name: string, settings: HostSetting
         ["user", userProblem(user, port)],
         ["hostKey", hostKeyProblem(hostKey, "the machine")],
     ];
-    return problems.flatMap(([field, problem]) =>
-        problem === undefined ? [] : [`hosts: ${name}: ${field ?? ""}: ${problem}`],
-    );
+    return problems.flatMap(([field, problem]) => (problem === undefined ? [] : [`${field ?? ""}: ${problem}`]));
 }
 
 function addressProblem(config: ClusterConfig, address: string): string | undefined {
     if (!IPv4.isValidFourPartDecimal(address) || IPv4.parse(address).range() === "loopback") {
-        return `"${address}" is not an IPv4 address that the other machines can reach; expected a value like 10.0.0.11`;
+        const hint = /^[a-z][^:]*$/i.test(address) ? '; a name for SSH goes in "host"' : "";
+        return `"${address}" is not an IPv4 address that the other machines can reach; expected a value like 10.0.0.11${hint}`;
     }
     const [inside] = subnetsContaining(config, address);
     return inside === undefined
@@ -184,17 +203,22 @@ function ipv6Rules(config: ClusterConfig): string[] {
 
 /** Reports duplicate addresses and host keys: one machine listed twice, or machines cloned with their keys. */
 function duplicateProblems({ hosts: given }: ClusterConfig): string[] {
-    return Object.entries(given).flatMap(([name, machine], index, all) =>
-        all
-            .slice(0, index)
-            .flatMap(([other, its]) => [
-                ...(its.address === machine.address ? [`hosts: ${name} has the same address as ${other}`] : []),
-                ...(its.hostKey === machine.hostKey
-                    ? [
-                          `hosts: ${name} has the same host key as ${other}; ` +
-                              "if the machine is a clone, delete its SSH host keys, run ssh-keygen -A and restart sshd",
-                      ]
-                    : []),
-            ]),
-    );
+    const sharing = (field: "address" | "hostKey", title: string): string[] => {
+        const groups = new Map<string, string[]>();
+        for (const [name, { [field]: value }] of Object.entries(given)) {
+            groups.set(value, [...(groups.get(value) ?? []), name]);
+        }
+        return [...groups.values()]
+            .filter(({ length }) => length > 1)
+            .map(([first = "", ...others]) => {
+                const names =
+                    others.slice(0, 5).join(", ") + (others.length > 5 ? ` and ${others.length - 5} more` : "");
+                return `hosts: ${names} ${others.length === 1 ? "has" : "have"} the same ${title} as ${first}`;
+            });
+    };
+    const advice = "if the machine is a clone, delete its SSH host keys, run ssh-keygen -A and restart sshd";
+    return [
+        ...sharing("address", "address"),
+        ...sharing("hostKey", "host key").map((problem) => `${problem}; ${advice}`),
+    ];
 }

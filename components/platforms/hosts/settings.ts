@@ -3,6 +3,7 @@ import {
     host as hostName,
     mapOf,
     mapWith,
+    messageOf,
     oneOf,
     readItem,
     type Reader,
@@ -62,6 +63,37 @@ const hosts: Reader<Readonly<Record<string, HostSettings>>> = mapOf((value) => {
     };
 });
 
+/** The user's own SSH jump host. The stack never changes it. */
+export type JumpHost = Required<Pick<HostSettings, "host" | "port" | "user" | "hostKey">>;
+
+const jumpHostExample = "{host: jump.example.com, user: ops, hostKey: ssh-ed25519 AAAA}";
+
+const jumpHost: Reader<JumpHost> = (value) => {
+    const {
+        host,
+        port = 22,
+        user = "root",
+        hostKey,
+    } = mapWith("a jump host has", ["host", "port", "user", "hostKey"], value);
+    if (host === undefined || hostKey === undefined) {
+        throw new Error(`${host === undefined ? "host" : "hostKey"} is missing; for example ${jumpHostExample}`);
+    }
+    return {
+        host: readItem("host", host, hostName),
+        port: readItem("port", port, wholeNumber),
+        user: readItem("user", user, word),
+        hostKey: readItem("hostKey", hostKey, (key) => hostKeyOf(text(key))),
+    };
+};
+
+const bastion: Reader<"load-balancer" | "admin"> = (value) => {
+    try {
+        return oneOf(["load-balancer", "admin"] as const)(value);
+    } catch (error) {
+        throw new Error(`${messageOf(error)}; for your own jump host, set hostsJumpHost`, { cause: error });
+    }
+};
+
 /** The config keys of platform `hosts`. */
 export const hostsKeys = {
     /**
@@ -93,5 +125,10 @@ export const hostsKeys = {
      * The machine to use as the SSH jump host: `load-balancer` or `admin`. Set it if your computer cannot reach the
      * other machines in `hosts` directly.
      */
-    hostsBastion: { type: "text", read: oneOf(["load-balancer", "admin"]), absent: "none", example: "load-balancer" },
+    hostsBastion: { type: "text", read: bastion, absent: "none", example: "load-balancer" },
+    /**
+     * Your own SSH jump host for all machines: `host`, `hostKey`, and optionally `user` and `port`. It must accept the
+     * same key, and allow TCP forwarding.
+     */
+    hostsJumpHost: { type: "map", read: jumpHost, absent: "none", example: jumpHostExample },
 } as const satisfies Keys;

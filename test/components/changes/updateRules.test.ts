@@ -18,7 +18,7 @@ const onAws = clusterOf(aws);
 describe("facts", () => {
     it("record the nodes and the immutable settings", () => {
         assert.deepEqual(clusterOf({ controlPlaneNodes: "1", workerNodes: "1" }), {
-            schema: 6,
+            schema: 7,
             localInternet: true,
             platform: "local",
             clusterName: "dev",

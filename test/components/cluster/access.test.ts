@@ -31,7 +31,7 @@ describe("the `access` output", () => {
                 kubeconfig: "current",
                 loginKey: await valueOf(platform.loginKey),
                 knownHosts: await valueOf(platform.knownHosts),
-                sshCommands: await valueOf(sshCommands([...platform.loadBalancers, ...platform.machines], platform)),
+                sshCommands: await valueOf(sshCommands(platform)),
             };
             const [current, expected] = [{ access: await valueOf(access) }, older].map((outputs: object) =>
                 parseCluster({ facts, controlPlaneEndpoint, ...outputs } as object),

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
 import { packWithIntent } from "../../../components/machine/intent";
 import { trackSteps } from "../../../components/machine/receipts";
-import { keepUnchangedSteps, RemoteScript, type RemoteScriptArgs } from "../../../components/machine/remoteScript";
+import { keepUnchangedSteps } from "../../../components/machine/unchangedSteps";
+import { RemoteScript, type RemoteScriptArgs } from "../../../components/machine/remoteScript";
 import { Script } from "../../../components/machine/script";
 import { type MockPulumi, mockPulumi } from "../../support/mockPulumi";
 

@@ -259,7 +259,7 @@ describe("platform aws", () => {
         it("connects to machines through the bastion, with both host keys pinned", async () => {
             const [worker] = platform.machines.filter(({ role }) => role === "worker");
             const { host, hostKey, proxy } = worker?.connection ?? {};
-            const values = [host, hostKey, proxy?.host, proxy?.hostKey, platform.admin.connection.proxy];
+            const values = [host, hostKey, proxy?.host, proxy?.hostKey, platform.admin?.connection.proxy];
 
             assert.deepEqual(await Promise.all(values.map((value) => valueOf(pulumi.output(value)))), [
                 "10.0.0.1 of machines-worker-1",
@@ -401,7 +401,7 @@ describe("platform aws", () => {
             const { proxy } = worker?.connection ?? {};
             const { host, user, hostKey } = existingBastion.awsBastion;
 
-            for (const connection of [platform.admin.connection, proxy]) {
+            for (const connection of [platform.admin?.connection, proxy]) {
                 const { privateKey } = connection ?? {};
                 assert.deepEqual(
                     [connection?.host, connection?.user, connection?.hostKey, await valueOf(pulumi.output(privateKey))],

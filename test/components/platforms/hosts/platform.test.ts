@@ -52,7 +52,7 @@ describe("an existing machine", () => {
             privateKey: hostsKey,
             proxy: way,
         });
-        assert.deepEqual(await valueOf(pulumi.output(platform.admin.connection)), way);
+        assert.deepEqual(await valueOf(pulumi.output(platform.admin?.connection)), way);
         const { stdin } = (await claimOf(engine, "worker-1")).inputs;
         assert.match(String(stdin), /^BASTION='root@10\.0\.0\.1'$/m);
     });
@@ -176,7 +176,7 @@ describe("the API endpoint on platform hosts", () => {
             const { forNodes, forOperator } = await valueOf(platform.endpoint);
             assert.deepEqual([forNodes, forOperator], expected);
             assert.equal(platform.loadBalancers.length, balances ? 1 : 0);
-            assert.equal(platform.admin.name, balances ? "load-balancer" : "admin");
+            assert.equal(platform.admin?.name, balances ? "load-balancer" : "admin");
         });
     }
 });
