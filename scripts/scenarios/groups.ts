@@ -64,6 +64,7 @@ export const groups: Groups = {
         "newProject",
         "nextMinor",
         "ownNetwork",
+        "ownServers",
         "ownSettings",
         "withoutRoutes",
     ),
