@@ -6,7 +6,7 @@ import type { Values } from "./remoteScript";
 import { readScript, Script } from "./script";
 
 export const runOnPeer = new Script("components/machine/run-on-peer.sh", "ssh.sh");
-const guard = readScript("components/machine/peer-guard.sh").replaceAll(/^ *#.*\n/gm, "");
+const guard = readScript("components/machine/parts/peer-guard.sh").replaceAll(/^ *#.*\n/gm, "");
 
 /** Interchangeable machines, in the order in which they are tried. They share their SSH key and jump host. */
 export interface Peers {

@@ -371,7 +371,7 @@ describe("a change is refused when", () => {
         "use the version that made the last update, or a newer one";
 
     it("the facts have a newer format", () => {
-        assert.deepEqual(validateUpdate({ ...before, schema: 7 }, before), [unreadable]);
+        assert.deepEqual(validateUpdate({ ...before, schema: 8 }, before), [unreadable]);
     });
 
     it("the facts are malformed", () => {
@@ -415,7 +415,7 @@ describe("the facts read from a stack", () => {
         });
     });
 
-    for (const schema of [1, 2, 3, 4]) {
+    for (const schema of [1, 2, 3, 4, 5, 6, 7]) {
         it(`are read in state format ${schema}`, () => {
             assert.equal(parseFacts({ ...before, schema })?.schema, schema);
         });
@@ -423,7 +423,7 @@ describe("the facts read from a stack", () => {
 
     it("are undefined if no update has completed or the output is not readable", () => {
         assert.equal(parseFacts(undefined), undefined);
-        assert.equal(parseFacts({ ...before, schema: 7 }), undefined);
+        assert.equal(parseFacts({ ...before, schema: 8 }), undefined);
     });
 });
 

@@ -84,7 +84,7 @@ describe("install-haproxy.sh", () => {
     it("reports that both HAProxy and apt-get are missing", () => {
         const run = install();
 
-        assert.match(run.stderr, /seen: {4}HAProxy is not installed, and apt-get is not available\n/);
+        assert.match(run.stderr, /seen: {4}haproxy is not installed, and apt-get is not available\n/);
         assert.equal(node.exists(haproxyCaFile), false);
     });
 

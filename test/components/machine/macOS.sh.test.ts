@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { unpack, type Value } from "../../../components/machine/script";
+import { gzip, unpack, type Value } from "../../../components/machine/script";
 import type { Run } from "../../support/fakeNode";
 import { fakeNodesFolder } from "../../support/fakeNodesFolder";
 import { programScript, scriptFiles, scriptText } from "../../support/programScripts";
@@ -16,6 +16,7 @@ const bsdTools: Readonly<Record<string, string>> = {
     cat: "-[benstuv]",
     grep: "-[EFiqvxc]*",
     gunzip: "-[cfq]",
+    gzip: "-[cfq]",
     mktemp: "-[dqtu]",
     rm: "-[rfR]*",
 };
@@ -74,6 +75,7 @@ describe("the scripts for the operator's computer, on macOS", () => {
             ["over-ssh.sh", "ssh.sh"],
             ["over-ssh.sh", "ssh.sh", "await-login.sh"],
             ["run-on-machine.sh", "ssh.sh"],
+            ["run-on-peer.sh", "ssh.sh"],
             ["send-snapshot.sh", "ssh.sh"],
         ]);
     });
@@ -87,6 +89,7 @@ describe("the scripts for the operator's computer, on macOS", () => {
                 "ask-machine.sh",
                 "over-ssh.sh",
                 "run-on-machine.sh",
+                "run-on-peer.sh",
                 "send-snapshot.sh",
             ];
             const lines = files.flatMap((file) => scriptText(file).split("\n"));
@@ -135,7 +138,28 @@ describe("the scripts for the operator's computer, on macOS", () => {
         });
     });
 
+    it("ask again after sshd has dropped the login", () => {
+        install(
+            "ssh",
+            '[ -e "$LOG/up" ] || { echo >"$LOG/up"; echo Connection closed by 10.0.0.1 port 22 >&2; exit 255; }; cat',
+        );
+
+        assert.equal(run("ask-machine", { REMOTE_SCRIPT: "the question" }).stdout, "the question\n");
+    });
+
+    it("send a script to the second machine if the first is down", () => {
+        install("ssh", `case "$*" in *ops@a*) exit 255 ;; esac; ${unpack}`);
+        const peers = { NAMES: ["a", "b"], LOGINS: ["ops@a", "ops@b"], GUARD: "guard", DELETE_IS_OPTIONAL: false };
+        const REMOTE_INPUT = Buffer.from(gzip("the script")).toString("base64");
+
+        const result = run("run-on-peer", { ...peers, REMOTE_COMMAND: "bash", REMOTE_INPUT });
+
+        assert.deepEqual(result, { status: 0, stdout: "peer_name=b\nguard\nthe script", stderr: "" });
+    });
+
     const failures = [
+        { message: "Connection reset by 198.51.100.7 port 22", action: "delete", attempts: 14, status: 0 },
+        { message: "Connection closed by UNKNOWN port 65535", action: "delete", attempts: 3, status: 0 },
         { message: "No route to host", action: "create", attempts: 3, status: 97 },
         { message: "No route to host", action: "delete", attempts: 3, status: 0 },
         { message: "Permission denied (publickey).", action: "create", attempts: 1, status: 97 },

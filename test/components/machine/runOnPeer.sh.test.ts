@@ -18,7 +18,7 @@ describe("run-on-peer.sh", () => {
             ...someValues(runOnPeer),
             NAMES: ["a", "b", "c"],
             LOGINS: ["a", "b", "c"],
-            GUARD: readScript("components/machine/peer-guard.sh").replaceAll("/etc/", ""),
+            GUARD: readScript("components/machine/parts/peer-guard.sh").replaceAll("/etc/", ""),
             REMOTE_INPUT: gzipSync(script).toString("base64"),
             ...more,
         };

@@ -126,6 +126,7 @@ describe("the scripts of the program", () => {
             "prelude.sh",
             "http-proxy.sh",
             "clip-errors.sh",
+            "peer-guard.sh",
             "etcd-snapshot.sh",
             "refuse-if-replaced.sh",
             ...Object.values(optionalParts).flat(),

@@ -83,14 +83,12 @@ describe("the machines in `hosts`", () => {
     /** The problems reported for missing nodes and for a missing load balancer. */
     const nothingGiven = [
         `hosts: no machine is given for control-plane-1, worker-1; add an entry such as control-plane-1: ${example}`,
-        "hosts: add either a machine named load-balancer to run HAProxy, or, if you have your own " +
-            "load balancer, a machine named admin to run kubectl",
     ];
     const bad: { title: string; given: Record<string, unknown>; expected: string[] }[] = [
         {
             title: "machines are missing",
             given: { hosts: hostsOf(["load-balancer"]) },
-            expected: nothingGiven.slice(0, 1),
+            expected: nothingGiven,
         },
         {
             title: "a name is misspelt",
@@ -126,9 +124,19 @@ describe("the machines in `hosts`", () => {
             ],
         },
         {
-            title: "there is neither a load balancer nor an endpoint",
-            given: { hosts: hostsOf(["control-plane-1", "worker-1"]) },
-            expected: nothingGiven.slice(1),
+            title: "many of them are clones",
+            given: {
+                workerNodes: 7,
+                hosts: Object.fromEntries(
+                    ["control-plane-1", ...[1, 2, 3, 4, 5, 6, 7].map((number) => `worker-${number}`)].map(
+                        (name, index) => [name, { ...machines["worker-1"], address: `10.0.0.${index + 1}` }],
+                    ),
+                ),
+            },
+            expected: [
+                "hosts: worker-1, worker-2, worker-3, worker-4, worker-5 and 2 more have the same host key as control-plane-1; " +
+                    "if the machine is a clone, delete its SSH host keys, run ssh-keygen -A and restart sshd",
+            ],
         },
         {
             title: "both load-balancer and admin are listed",
@@ -154,7 +162,9 @@ describe("the machines in `hosts`", () => {
         {
             title: "the bastion is a node",
             given: { hosts: machines, hostsBastion: "control-plane-1" },
-            expected: ['hostsBastion: "control-plane-1" is not known; use load-balancer or admin'],
+            expected: [
+                'hostsBastion: "control-plane-1" is not known; use load-balancer or admin; for your own jump host, set hostsJumpHost',
+            ],
         },
         {
             title: "the endpoint's address and port are not the load balancer's",
@@ -187,7 +197,7 @@ describe("the machines in `hosts`", () => {
             given: changed({ address: "worker-1.example.com" }),
             expected: [
                 'hosts: worker-1: address: "worker-1.example.com" is not an IPv4 address that the other machines can reach; ' +
-                    "expected a value like 10.0.0.11",
+                    'expected a value like 10.0.0.11; a name for SSH goes in "host"',
             ],
         },
         {
