@@ -5,17 +5,22 @@ import { packageRoot } from "../base/packageRoot";
 import { adoptCommand } from "./commands/adopt/command";
 import { backupCommand } from "./commands/backup/command";
 import { cisCommand } from "./commands/cis/command";
+import { completeCommand, completionCommand } from "./commands/completion/command";
 import { conformanceCommand } from "./commands/conformance/command";
 import { destroyCommand } from "./commands/destroy/command";
 import { importCommand } from "./commands/import/command";
+import { kubeconfigCommand } from "./commands/kubeconfig/command";
 import { kubectlCommand } from "./commands/kubectl/command";
+import { logsCommand } from "./commands/logs/command";
 import { mirrorCommand } from "./commands/mirror/command";
 import { prepareCommand } from "./commands/prepare/command";
 import { pulumiCommand } from "./commands/pulumi/command";
 import { rebootCommand } from "./commands/reboot/command";
 import { repairCommand } from "./commands/repair/command";
 import { reviewCommand } from "./commands/review/command";
+import { sshCommand } from "./commands/ssh/command";
 import { statusCommand } from "./commands/status/command";
+import { tunnelCommand } from "./commands/tunnel/command";
 import { upCommand } from "./commands/up/command";
 import { type CommandDefinition, ReportedError, type StandaloneCommandDefinition } from "./stack/command";
 import { setProgramEnvironment } from "./stack/pulumi";
@@ -26,11 +31,25 @@ type Definition = CommandDefinition | StandaloneCommandDefinition;
 const definitions = [
     ...[upCommand, destroyCommand, reviewCommand, statusCommand, repairCommand, backupCommand, rebootCommand],
     ...[cisCommand, conformanceCommand, mirrorCommand, importCommand, adoptCommand],
-    ...[kubectlCommand, pulumiCommand, prepareCommand],
+    ...[kubeconfigCommand, kubectlCommand, sshCommand, tunnelCommand, logsCommand, pulumiCommand],
+    ...[completionCommand, completeCommand, prepareCommand],
 ];
 
 /** The exit code for a missing or unknown subcommand. */
 const usageCode = 2;
+
+/** Advice for the commands of similar tools. They are not aliases: `stop`, for one, should not destroy a cluster. */
+const advice: readonly (readonly [names: readonly string[], text: string])[] = [
+    [["start", "apply", "create", "deploy", "install", "update"], "to create or update the cluster, use up"],
+    [["upgrade"], "set kubernetesVersion in the stack file, then use up; status --upgrade-to VERSION checks first"],
+    [["scale", "join"], "change the nodes in the stack file, then use up"],
+    [["restore"], "set restoreFrom in the stack file, then use up"],
+    [["stop", "down", "delete", "reset", "uninstall"], "to delete the cluster and its data, use destroy"],
+    [["plan", "preview", "diff", "validate"], "to see what an update would do, use review"],
+    [["health", "check", "doctor"], "to check the cluster, use status"],
+    [["new"], "to write a stack file, use init"],
+    [["config", "stack", "login", "refresh"], "for the commands of Pulumi, use pulumi-kubeadm pulumi COMMAND"],
+];
 
 function createProgram(): Command {
     const { version } = JSON.parse(readFileSync(join(packageRoot, "package.json"), "utf8")) as { version: string };
@@ -43,6 +62,22 @@ function createProgram(): Command {
     addStackOptions(program);
     for (const definition of definitions) {
         addCommand(program, definition);
+    }
+    program
+        .command("version")
+        .description("print the version")
+        .action(() => {
+            console.log(version);
+        });
+    for (const [names, text] of advice) {
+        for (const name of names) {
+            program
+                .command(name, { hidden: true })
+                .helpOption(false)
+                .allowUnknownOption()
+                .allowExcessArguments()
+                .action(() => program.error(`error: unknown command '${name}'; ${text}`));
+        }
     }
     return program.addHelpText("after", "\nExample:\n  pulumi-kubeadm status --stack prod");
 }

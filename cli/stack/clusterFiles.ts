@@ -40,7 +40,8 @@ export function writeClusterFiles(stack: Stack, cluster: Cluster): string {
     return folder;
 }
 
-function temporaryFolder(): string {
+/** Creates a private folder that is removed on exit. */
+export function temporaryFolder(): string {
     const folder = mkdtempSync(join(tmpdir(), "pulumi-kubeadm-"));
     removeAtExit(folder);
     return folder;

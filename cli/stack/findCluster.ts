@@ -11,6 +11,10 @@ export interface Candidate {
     readonly outputs: ClusterOutputs;
 }
 
+export interface CandidateResources extends Candidate {
+    readonly resources: ExportedResource[];
+}
+
 const stackType = "pulumi:pulumi:Stack";
 const componentType = "pulumi-kubeadm:index:KubeadmCluster";
 /** The key with which Pulumi marks secrets and other special values in its state. */
@@ -50,7 +54,13 @@ export function clustersInExport(text: string): Candidate[] {
 
 /** Like `findCluster`, but reads the whole state and also returns the cluster's resources. */
 export async function findClusterResources(stack: Stack): Promise<{ cluster: Cluster; resources: ExportedResource[] }> {
-    const all = await readResources(stack);
+    const { outputs, component, resources } = findCandidate(stack, await readResources(stack));
+    return { cluster: parseCluster(outputs, component), resources };
+}
+
+/** Picks the cluster and its resources from those of the stack. The cluster may be incomplete. */
+export function findCandidate(stack: Stack, exported: readonly ExportedResource[]): CandidateResources {
+    const all = exported.map((resource) => ({ outputs: {}, ...resource }));
     const ofStack = { component: undefined, outputs: all.find(({ type }) => type === stackType)?.outputs ?? {} };
     const { outputs, component } = chooseCluster(stack.isProgram ? [ofStack] : clustersIn(all), stack);
     // Collect the resource that holds the cluster's outputs (a KubeadmCluster or the root stack) and its descendants.
@@ -61,7 +71,7 @@ export async function findClusterResources(stack: Stack): Promise<{ cluster: Clu
             urns.add(urn);
         }
     }
-    return { cluster: parseCluster(outputs, component), resources: all.filter(({ urn }) => urns.has(urn)) };
+    return { outputs, component, resources: all.filter(({ urn }) => urns.has(urn)) };
 }
 
 /** Reads all resources of the stack, with their secrets. */
@@ -136,7 +146,7 @@ function namesOf(candidates: readonly Candidate[]): string {
 }
 
 /** Parses Pulumi's JSON output, and replaces each secret's wrapper object with the plaintext value inside it. */
-function parseJson(text: string): unknown {
+export function parseJson(text: string): unknown {
     try {
         return JSON.parse(text, (_key, value: unknown) => (isSecret(value) ? parseJson(value.plaintext) : value));
     } catch {

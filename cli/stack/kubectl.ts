@@ -1,14 +1,16 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { software } from "../../base/software";
+import { apiAnswers, pointsAtLoopback, serverName } from "./apiServer";
 import { usesBuiltInBackend } from "./backend";
+import type { Cluster } from "./cluster";
 import { writeClusterFiles } from "./clusterFiles";
 import { cacheFolder, readIfPresent } from "./files";
 import { findCluster } from "./findCluster";
 import { readSummary } from "./missingState";
 import { isOnPath } from "./pulumiHome";
 import type { Stack } from "./stack";
-import { pointsAtLoopback, withTunnel } from "./tunnel";
+import { type ApiRoute, withTunnel } from "./tunnel";
 
 /**
  * Calls `action` with a kubectl binary and the arguments that connect it to the cluster. `beforePulumi` lets the caller
@@ -28,9 +30,12 @@ export async function withKubectl<T>(
         }
         const { platform, kubernetesVersion } = readSummary(stack, "");
         const mayHaveBastion = platform === "aws" || existsSync(join(stack.folder, "proxy-command"));
+        const isDirect = async (): Promise<boolean> =>
+            !(mayHaveBastion && pointsAtLoopback(saved)) &&
+            (!["hosts", "unknown"].includes(platform) || apiAnswers(saved));
         // Use the saved kubeconfig unless it needs an SSH tunnel, because reading the credentials from Pulumi is
         // slower.
-        if (saved !== "" && !(mayHaveBastion && pointsAtLoopback(saved))) {
+        if (saved !== "" && (await isDirect())) {
             return action(findKubectl(kubernetesVersion || versionInLocalState(stack) || software.kubernetes), [
                 "--kubeconfig",
                 file,
@@ -39,18 +44,21 @@ export async function withKubectl<T>(
     }
     beforePulumi?.(stack);
     const cluster = await findCluster(stack);
-    const kubectl = findKubectl(cluster.facts.kubernetesVersion ?? software.kubernetes);
     const keyFolder = writeClusterFiles(stack, cluster);
-    return withTunnel({ cluster, keyFolder }, ({ server, problem }) => {
-        if (problem !== undefined) {
-            throw new Error(problem);
-        }
-        return action(kubectl, [
-            "--kubeconfig",
-            join(keyFolder, "kubeconfig"),
-            ...(server === undefined ? [] : ["--server", server]),
-        ]);
-    });
+    return withTunnel({ cluster, keyFolder }, (route) => action(...kubectlOver(route, cluster, keyFolder)));
+}
+
+/** A kubectl binary, and the arguments that connect it over a route. Throws if the route is broken. */
+export function kubectlOver({ server, problem }: ApiRoute, cluster: Cluster, keyFolder: string): [string, string[]] {
+    if (problem !== undefined) {
+        throw new Error(problem);
+    }
+    const tunnel =
+        server === undefined ? [] : ["--server", server, "--tls-server-name", serverName(cluster.kubeconfig)];
+    return [
+        findKubectl(cluster.facts.kubernetesVersion ?? software.kubernetes),
+        ["--kubeconfig", join(keyFolder, "kubeconfig"), ...tunnel],
+    ];
 }
 
 /** Keeps the discovery cache of every kubectl that this process starts out of ~/.kube. */

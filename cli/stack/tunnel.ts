@@ -1,9 +1,7 @@
-import { once } from "node:events";
-import { type AddressInfo, createConnection, createServer } from "node:net";
 import { setTimeout } from "node:timers/promises";
-import { execa } from "execa";
-import type { Cluster } from "./cluster";
-import { loginArguments, strictOptions } from "./ssh";
+import { apiAnswers, pointsAtLoopback } from "./apiServer";
+import type { Cluster, ClusterMachine } from "./cluster";
+import { type Forwarder, freePort, startForwarder } from "./portForward";
 
 /** How this computer reaches the API server. */
 export interface ApiRoute {
@@ -11,68 +9,129 @@ export interface ApiRoute {
     readonly server: string | undefined;
     /** The error message, if an SSH tunnel was needed but could not be opened. */
     readonly problem?: string;
+    /** The machine through which the tunnel reached the API server. */
+    readonly gateway?: ClusterMachine;
 }
 
-const limitSeconds = 20;
+interface Target {
+    readonly cluster: Cluster;
+    readonly keyFolder: string;
+}
 
-/** Whether a kubeconfig points at a port of this computer. */
-export function pointsAtLoopback(kubeconfig: string): boolean {
-    return /^ *server: "?https:\/\/127\.0\.0\.1:/m.test(kubeconfig);
+type Attempt = { readonly ssh: Forwarder; readonly gateway?: ClusterMachine } | { readonly errors: readonly string[] };
+
+/** The bastion of a private endpoint on AWS, whose kubeconfig names the local end of a tunnel. */
+export function privateBastion({ machines, kubeconfig }: Cluster): ClusterMachine | undefined {
+    return pointsAtLoopback(kubeconfig) ? machines.find(({ name }) => name === "bastion") : undefined;
 }
 
 /**
- * Runs an action that uses the API server. For a private API server, an SSH tunnel through the bastion stays open
- * during the action. Each tunnel gets a free local port, so several commands can run at once.
+ * The machines through which a tunnel may lead, best first. The jump host is the nearest, but it may be allowed to
+ * reach only the machines' SSH ports.
  */
-export async function withTunnel<T>(
-    { cluster, keyFolder }: { readonly cluster: Cluster; readonly keyFolder: string },
-    action: (route: ApiRoute) => Promise<T>,
-): Promise<T> {
-    const bastion = cluster.machines.find(({ name }) => name === "bastion");
-    if (bastion === undefined || !pointsAtLoopback(cluster.kubeconfig)) {
+export function gatewaysOf(cluster: Cluster): ClusterMachine[] {
+    const bastion = privateBastion(cluster);
+    if (bastion !== undefined) {
+        return [bastion];
+    }
+    const machines = cluster.machines.filter(({ role }) => role !== "worker" && role !== "etcd");
+    const jump = machines.find((machine) => machine.bastion !== undefined)?.bastion;
+    return jump === undefined || machines.some(({ destination }) => destination === jump.destination)
+        ? machines
+        : [{ ...jump, name: "the jump host", role: "bastion" }, ...machines];
+}
+
+/**
+ * Runs an action that uses the API server. If only SSH reaches that server, a tunnel stays open during the action. Each
+ * tunnel gets a free local port, so several commands can run at once.
+ */
+export async function withTunnel<T>(target: Target, action: (route: ApiRoute) => Promise<T>): Promise<T> {
+    const { cluster } = target;
+    const isPrivate = privateBastion(cluster) !== undefined;
+    if (!isPrivate && (cluster.facts.platform !== "hosts" || (await apiAnswers(cluster.kubeconfig)))) {
         return action({ server: undefined });
     }
     const port = await freePort();
-    const forward = ["-N", "-L", `127.0.0.1:${port}:${cluster.endpoint}`, "-o", "ExitOnForwardFailure=yes"];
-    // Tolerate two minutes of network outage, since a tunnel may be needed for hours.
-    const args = [...strictOptions(10), "-o", "ServerAliveCountMax=24", ...forward, ...loginArguments(bastion)];
-    // Make ssh ignore Ctrl-C, because kubectl and the Kubernetes e2e tests still need the tunnel to clean up.
-    const ssh = execa("/bin/sh", ["-c", 'trap "" INT; exec ssh "$@"', "sh", ...args], {
-        cwd: keyFolder,
-        stdio: ["ignore", "ignore", "inherit"],
-        reject: false,
-    });
-    try {
-        const isOpen = await waitForPort(port, () => ssh.exitCode === null && ssh.signalCode === null);
-        const problem =
-            "cannot open a tunnel to the API server through the bastion; see the ssh error above, and check that awsAllowedCidrs includes this computer's address";
-        return await action(isOpen ? { server: `https://127.0.0.1:${port}` } : { server: undefined, problem });
-    } finally {
-        ssh.kill();
-        await ssh;
-    }
+    const isBehindBastion = isPrivate || cluster.machines.some(({ bastion }) => bastion !== undefined);
+    const attempt = await open(target, port, isBehindBastion);
+    // If the API server answers nowhere and SSH needs no bastion, the server is more likely down than private.
+    return "errors" in attempt && !isBehindBastion
+        ? action({ server: undefined })
+        : hold(target, port, attempt, action);
 }
 
-async function freePort(): Promise<number> {
-    const server = createServer().listen(0, "127.0.0.1");
-    await once(server, "listening");
-    const { port } = server.address() as AddressInfo;
-    await once(server.close(), "close");
-    return port;
+/** Like `withTunnel`, but always opens a tunnel, on this local port. */
+export async function withTunnelAt<T>(
+    target: Target,
+    port: number,
+    action: (route: ApiRoute) => Promise<T>,
+): Promise<T> {
+    return hold(target, port, await open(target, port, true), action);
 }
 
-async function waitForPort(port: number, isRunning: () => boolean): Promise<boolean> {
-    const deadline = Date.now() + limitSeconds * 1000;
-    while (isRunning() && Date.now() < deadline) {
-        const socket = createConnection(port, "127.0.0.1");
-        try {
-            await once(socket, "connect");
-            return true;
-        } catch {
-            await setTimeout(50);
-        } finally {
-            socket.destroy();
+/**
+ * Opens a tunnel through the first gateway that reaches the API server. If none does and `mayBeDown` is set, takes the
+ * last that accepts the login.
+ */
+async function open({ cluster, keyFolder }: Target, port: number, mayBeDown: boolean): Promise<Attempt> {
+    const gateways = gatewaysOf(cluster);
+    const hasChoice = gateways.length > 1;
+    // Without another gateway, tolerate two minutes of network outage, since a tunnel may be needed for hours.
+    const forward = { port, endpoint: cluster.endpoint, keyFolder, patienceSeconds: hasChoice ? 15 : 120 };
+    const errors = new Set<string>();
+    let fallback: ClusterMachine | undefined;
+    for (const gateway of gateways) {
+        const ssh = await startForwarder(forward, gateway);
+        if (ssh.isRunning()) {
+            if (await apiAnswers(cluster.kubeconfig, `https://127.0.0.1:${port}`)) {
+                return { ssh, gateway };
+            }
+            fallback = gateway;
         }
+        errors.add(await ssh.close());
     }
-    return false;
+    return mayBeDown && fallback !== undefined
+        ? { ssh: await startForwarder(forward, fallback) }
+        : { errors: [...errors].filter((error) => error !== "") };
+}
+
+/** Runs the action, and reopens the tunnel whenever it breaks, for example because its gateway reboots. */
+async function hold<T>(
+    target: Target,
+    port: number,
+    first: Attempt,
+    action: (route: ApiRoute) => Promise<T>,
+): Promise<T> {
+    if ("errors" in first) {
+        console.error(first.errors.join("\n"));
+        const advice =
+            privateBastion(target.cluster) && ", and check that awsAllowedCidrs includes this computer's address";
+        const names = gatewaysOf(target.cluster).map(({ name }) => name);
+        const problem = `cannot open a tunnel to the API server through ${names.join(", ")}; see the ssh error above${advice ?? ""}`;
+        return action({ server: undefined, problem });
+    }
+    let { ssh } = first;
+    const finished = new AbortController();
+    const watch = async (): Promise<void> => {
+        while (await setTimeout(2000, true, { signal: finished.signal }).catch(() => false)) {
+            if (!ssh.isRunning()) {
+                await ssh.close();
+                const next = await open(target, port, true).catch((error: unknown) => ({ errors: [String(error)] }));
+                if ("ssh" in next) {
+                    ssh = next.ssh;
+                } else {
+                    console.error(`the tunnel to the API server is down; retrying: ${next.errors[0] ?? "no answer"}`);
+                    await setTimeout(10_000, true, { signal: finished.signal }).catch(() => false);
+                }
+            }
+        }
+    };
+    const watching = watch();
+    try {
+        return await action({ server: `https://127.0.0.1:${port}`, ...(first.gateway && { gateway: first.gateway }) });
+    } finally {
+        finished.abort();
+        await watching;
+        await ssh.close();
+    }
 }

@@ -5,7 +5,9 @@ import type { ScriptFolder } from "../support/scriptFolder";
 import { equippedFolder } from "../support/userBackend";
 
 const commands =
-    "up destroy review status repair backup reboot cis conformance mirror import adopt kubectl pulumi".split(" ");
+    "up destroy review status repair backup reboot cis conformance mirror import adopt kubeconfig kubectl ssh tunnel logs pulumi".split(
+        " ",
+    );
 
 describe("pulumi-kubeadm", () => {
     let folder: ScriptFolder;
@@ -31,6 +33,16 @@ describe("pulumi-kubeadm", () => {
             commands,
         );
         assert.equal(folder.bash("pulumi-kubeadm --version").stdout, `${version}\n`);
+        assert.equal(folder.bash("pulumi-kubeadm version").stdout, `${version}\n`);
+    });
+
+    it("completes a stack's machines in bash", () => {
+        folder.write("Pulumi.prod.yaml", "config:\n  hosts: { worker-1: {}, worker-2: {}, admin: {} }\n");
+
+        const run = folder.bash(`eval "$(pulumi-kubeadm completion bash)"
+            COMP_WORDS=(pulumi-kubeadm ssh -s prod w) COMP_CWORD=4; _pulumi_kubeadm pulumi-kubeadm; echo "\${COMPREPLY[*]}"`);
+
+        assert.equal(run.stdout, "worker-1 worker-2\n", run.stderr);
     });
 
     for (const name of commands) {
@@ -45,6 +57,9 @@ describe("pulumi-kubeadm", () => {
 
     for (const [line, status, expected] of [
         ["pulumi-kubeadm stauts", 2, /Did you mean status\?/],
+        ["pulumi-kubeadm start --stack prod", 2, /'start'.* use up\n/],
+        ["pulumi-kubeadm upgrade 1.37.3", 2, /kubernetesVersion/],
+        ["pulumi-kubeadm tunnel --port 65536", 1, /--port.* 1 to 65535/],
         ["pulumi-kubeadm review --json --markdown", 2, /cannot be used with/],
         ["pulumi-kubeadm status --cwd nowhere", 2, /^--cwd: nowhere is not a folder\n$/],
         ["cd /; pulumi-kubeadm status", 2, /^no Pulumi.yaml in \/ or above/],

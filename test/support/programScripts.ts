@@ -5,13 +5,13 @@ import { Script, type Value } from "../../components/machine/script";
 const project = join(__dirname, "../..");
 const sourceFolders = ["components", "cli"];
 
-/** Runs by itself on the operator's computer, without the prelude; it is not sent to a machine. */
-const standalone = join("cli", "commands", "backup", "drill.sh");
+/** These run by themselves on the operator's computer, without the prelude; they are not sent to a machine. */
+const standalone = ["cli/commands/backup/drill.sh", "cli/stack/kubeconfig/open-tunnel.sh"];
 
 /** The path of every script by its file name, which is unique. */
 const paths: ReadonlyMap<string, string> = new Map(
     filesOf(".sh")
-        .filter((path) => path !== standalone)
+        .filter((path) => !standalone.includes(path))
         .map((path): [string, string] => [basename(path), path]),
 );
 

@@ -1,5 +1,6 @@
 import { existsSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { messageOf } from "../../../config/values/readers";
 import { ensureDocker, isDockerRunning, stopOwnDocker } from "../../setup/docker";
 import { announceSource, chooseSource } from "../../setup/source";
 import type { SourceOptions } from "../../setup/sourceOptions";
@@ -10,6 +11,7 @@ import { docker, dockerObjects } from "../../stack/dockerObjects";
 import { ensureStack, hasStack, withoutSalt } from "../../stack/ensureStack";
 import { removeExampleStacks } from "../../stack/exampleStacks";
 import { cacheFolder, readIfPresent, replaceFile } from "../../stack/files";
+import { undoMerge } from "../../stack/kubeconfig/merge";
 import { readSummary, refuseMissingState } from "../../stack/missingState";
 import { pulumiOutput, runPulumi } from "../../stack/pulumi";
 import { recoverFromKill } from "../../stack/recover";
@@ -54,6 +56,9 @@ export async function destroy(stack: Stack, options: DestroyOptions): Promise<nu
     }
     if (existsSync(stack.folder)) {
         await removeUnrecordedContainers(stack, summary);
+        await undoMerge(stack, keepsCluster || found === undefined).catch((error: unknown) => {
+            console.error(`warning: the cluster was not removed from your kubeconfig: ${messageOf(error)}`);
+        });
         if (needsArchive(stack, summary)) {
             archiveFiles(stack, found !== undefined, keepsCluster);
         }

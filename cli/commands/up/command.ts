@@ -9,7 +9,7 @@ export const upCommand: CommandDefinition = {
     description:
         "Checks the prerequisites on this computer, and installs missing tools such as Pulumi. Then runs pulumi up and writes the kubeconfig. When run in a terminal with platform 'hosts' or 'aws', this command first shows the planned changes, and asks for confirmation if any is irreversible.",
     examples: [
-        ["", "Create the cluster of stack dev"],
+        ["--merge-kubeconfig", "Create the cluster, and make kubectl use it"],
         ["--stack prod --reviewed review.json", "Apply exactly what was reviewed"],
     ],
     exitCodes: {
@@ -22,6 +22,7 @@ export const upCommand: CommandDefinition = {
             .argument("[flags...]", "passed to pulumi up")
             .allowUnknownOption()
             .option("-y, --yes", "skip the review and the confirmation prompt")
+            .option("--merge-kubeconfig", "then add the cluster to your kubeconfig, and switch to its context")
             .option("--reviewed <file>", "update only if the changes match this saved review (see review --save)")
             .addOption(new Option("--dry-run").hideHelp());
         addSourceOptions(command);

@@ -8,6 +8,7 @@ import { useToolchain } from "../../setup/toolchain";
 import { useBackend, usesBuiltInBackend } from "../../stack/backend";
 import { shouldAsk } from "../../stack/confirm";
 import { ensureStack, hasStack, readEnvironment, requireStackFile } from "../../stack/ensureStack";
+import { checkMerge } from "../../stack/kubeconfig/merge";
 import { readSummary, refuseMissingState } from "../../stack/missingState";
 import { hasPolicies, policyFlags } from "../../stack/policies";
 import { pulumiOutput, runPulumi } from "../../stack/pulumi";
@@ -22,6 +23,7 @@ import { showResult } from "./result";
 export interface UpOptions extends SourceOptions {
     readonly yes?: true;
     readonly dryRun?: true;
+    readonly mergeKubeconfig?: true;
     readonly reviewed?: string;
 }
 
@@ -31,6 +33,9 @@ export async function up(stack: Stack, options: UpOptions, args: readonly string
     requireStackFile(stack);
     if (options.dryRun) {
         throw new Error("npm start has no --dry-run; to preview the update, run npm run review");
+    }
+    if (options.mergeKubeconfig) {
+        checkMerge();
     }
     const flags = args.filter((flag) => flag !== "--yes=true");
     const hasYesFlag = options.yes === true || flags.length < args.length;
@@ -60,7 +65,7 @@ export async function up(stack: Stack, options: UpOptions, args: readonly string
         ...flags,
         ...policies,
     ]);
-    await showResult(stack);
+    await showResult(stack, options.mergeKubeconfig === true);
     return 0;
 }
 

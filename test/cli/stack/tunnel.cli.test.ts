@@ -46,7 +46,10 @@ describe("the tunnel to a private API server", () => {
         const run = folder.bash("pulumi-kubeadm kubectl get nodes");
 
         assert.equal(run.status, 0, run.stderr);
-        assert.match(run.stdout, /^--kubeconfig \S+ --server https:\/\/127\.0\.0\.1:\d+ get nodes\n$/);
+        assert.match(
+            run.stdout,
+            /^--kubeconfig \S+ --server https:\/\/127\.0\.0\.1:\d+ --tls-server-name 127\.0\.0\.1 get nodes\n$/,
+        );
         assert.throws(() => process.kill(Number(folder.read("tunnel")), 0), { code: "ESRCH" });
     });
 

@@ -121,6 +121,7 @@ export class SshServer {
             const onward = connect(destPort, destIP, () => {
                 const channel = accept();
                 channel.pipe(onward).pipe(channel);
+                onward.on("error", () => channel.destroy());
             });
         });
     }
