@@ -43,20 +43,20 @@ export function happenings(preview: Preview & ClusterSteps): Happening[] {
     // not report those as new.
     const adopts = effects.some(({ cause }) => cause === "adoption");
     const members = preview.steps.filter(({ urn }) => typeOf(urn) === "kubeadm:index:EtcdMember");
-    const balancers = preview.steps.filter(
-        ({ op, urn }) => op === "create" && typeOf(urn) === "kubeadm:index:LoadBalancer",
-    );
-    const joining = [...balancers.map(({ urn }) => machineOf(urn)), ...newNodes(preview.steps)].sort(byNumber);
+    const balancers = preview.steps.filter(({ urn }) => typeOf(urn) === "kubeadm:index:LoadBalancer");
+    const joining = newNodes(preview.steps).sort(byNumber);
     const joins = adopts || joining.length === 0 ? [] : [happening(joining, "joins the cluster")];
     // New workers join before existing workers are updated. The list below follows that order.
     const onlyWorkersJoin = joining.every((name) => kindOf(name) === "worker");
     return [
         ...clusterDeletion(preview.steps),
+        ...(adopts ? [] : clusterCreation(preview.steps)),
         ...(adopts ? [] : firstSnapshots(preview.steps)),
         ...inUpdateOrder([
             ...(onlyWorkersJoin ? joins : []),
             ...announced,
             ...(affectsAllMachines(announced) ? [] : repeatedSteps(preview, announced)),
+            ...(adopts ? [] : group(balancers, "create", "is set up as a load balancer")),
             ...(adopts ? [] : group(members, "create", "joins etcd as a new member")),
             ...(onlyWorkersJoin ? [] : joins),
         ]),
@@ -79,6 +79,21 @@ export function otherHappenings(steps: readonly Step[]): Happening[] {
 
 function resourceHappening({ names, what, isDeletion }: ResourceChange): Happening {
     return happening(names, what, isDeletion);
+}
+
+/** Where a new cluster runs, by the type of its platform's component. */
+const platformTexts: Readonly<Record<string, string>> = {
+    "kubeadm:platforms:Local": "local, in Docker containers on this computer",
+    "kubeadm:platforms:Hosts": "hosts, on the machines that you listed",
+    "kubeadm:platforms:Aws": "aws, on new EC2 instances",
+};
+
+function clusterCreation(steps: readonly Step[]): Happening[] {
+    const created = steps.filter(({ op }) => op === "create").map(({ urn }) => typeOf(urn));
+    const platforms = created.includes("kubeadm:index:Cluster")
+        ? created.flatMap((type) => platformTexts[type] ?? [])
+        : [];
+    return platforms.map((platform) => happening([wholeCluster], `is created on platform ${platform}`));
 }
 
 /**

@@ -10,7 +10,7 @@ const openLines = 25;
 
 /** The hidden first line of the pull request comment. A CI job uses it to find and update its earlier comment. */
 function marker({ stack, cluster }: Review): string {
-    return `<!-- pulumi-kubeadm review of ${stack}${cluster === undefined ? "" : `, cluster ${escaped(cluster)}`} -->`;
+    return `<!-- pulumi-kubeadm review of ${stack}${cluster === undefined ? "" : `, cluster ${withoutMarkup(cluster)}`} -->`;
 }
 
 /** Formats the review as a pull request comment of at most `limit` characters. Sections that do not fit are omitted. */
@@ -73,8 +73,25 @@ function fenced(language: string, lines: readonly string[]): string {
     return [`${fence}${language}`, ...lines, fence].join("\n");
 }
 
-/** Escapes text so that it is not rendered as markup, a mention or an issue reference. */
+/** What GitHub or GitLab would turn into a mention, or a reference to an issue, merge request or the like. */
+const reference = /((?<![a-z\d])@[\w./-]+|(?:[#!%&$]|\bG[HL]-)\d+)/i;
+
+/**
+ * Escapes text so that it is not rendered as markup, a mention or a reference. The last two are found in the rendered
+ * text, so entities do not prevent them, but code does. Unlike a zero-width space, it leaves copied text intact.
+ */
 function escaped(text: string): string {
+    return (
+        text
+            .split(reference)
+            .map((part, index) => (index % 2 === 0 ? withoutMarkup(part) : `<code>${withoutMarkup(part)}</code>`))
+            .join("")
+            // GitLab runs a line such as /close as a quick action.
+            .replaceAll(/^\//gm, "&#47;")
+    );
+}
+
+function withoutMarkup(text: string): string {
     return text
         .replaceAll("&", "&amp;")
         .replaceAll("<", "&lt;")

@@ -44,3 +44,27 @@ describe("the review text for snapshot uploads", () => {
         });
     }
 });
+
+describe("the review of a new cluster", () => {
+    for (const platform of ["Local", "Hosts", "Aws"]) {
+        it(`names the platform ${platform} first, and lets only nodes join`, () => {
+            const steps = [
+                `platforms:${platform}::dev`,
+                "index:Cluster::dev",
+                "index:Node::control-plane-1",
+                "index:LoadBalancer::load-balancer",
+            ].map((name) => ({ op: "create", urn: `urn:pulumi:dev::pulumi-kubeadm::kubeadm:${name}` }));
+
+            const [first, ...others] = happenings({ steps, diagnostics: [] });
+
+            assert.match(first?.what ?? "", new RegExp(`platform ${platform.toLowerCase()}`));
+            assert.deepEqual(
+                others.map(({ nodes, what }) => [nodes.join(), what.includes("joins")]),
+                [
+                    ["load-balancer", false],
+                    ["control-plane-1", true],
+                ],
+            );
+        });
+    }
+});

@@ -19,8 +19,30 @@ describe("a review as a comment", () => {
 
         const comment = markdown({ ...nothing, happens });
 
-        assert.ok(comment.includes(String.raw`patches &lt;b>\*&#64;team\*&lt;/b> &#35;1 \`x\``), comment);
+        assert.ok(
+            comment.includes(String.raw`patches &lt;b>\*<code>&#64;team</code>\*&lt;/b> <code>&#35;1</code> \`x\``),
+            comment,
+        );
     });
+
+    for (const [line, expected] of [
+        ['"@org/team"', '"<code>&#64;org/team</code>"'],
+        ["org/repo#12", "org/repo<code>&#35;12</code>"],
+        ["GH-12, !3", "<code>GH-12</code>, <code>!3</code>"],
+        ["</code>@a", "&lt;/code><code>&#64;a</code>"],
+        ["/close", "&#47;close"],
+        ["worker-2@7", "worker-2&#64;7"],
+    ] as const) {
+        it(`keeps ${line} from notifying or acting`, () => {
+            assert.equal(
+                markdown({ ...nothing, refused: [line] })
+                    .trim()
+                    .split("\n")
+                    .at(-1),
+                expected,
+            );
+        });
+    }
 
     it("uses a code fence that the diff cannot close", () => {
         const documents = [{ document: "containerd", nodes: ["worker-1"], diff: ["+```", "+<script>"] }];
