@@ -1,5 +1,6 @@
 import { defaultChart, knownCharts } from "../base/cilium";
 import { defaultKubernetes } from "../base/kubernetes";
+import type { Overrides } from "../base/overrides";
 import { isGiven, readKeys } from "./readKeys";
 import { defaultOverrides, type Versioned } from "./software";
 
@@ -37,7 +38,16 @@ export function withRunningDefaults(
 /** Completes the key `software`. An invalid value stays as it is, for the validation to report. */
 function withSoftware(texts: Readonly<Record<string, string>>, cluster: Running): Readonly<Record<string, string>> {
     const { software = "", kubernetesVersion = "" } = texts;
-    const { given, problems } = readKeys({ software, kubernetesVersion });
-    const all = { ...defaultOverrides(given.kubernetesVersion ?? defaultKubernetes, cluster), ...given.software };
+    const { problems } = readKeys({ software, kubernetesVersion });
+    const all = nextOverrides({ software, kubernetesVersion }, cluster);
     return problems.length > 0 || Object.keys(all).length === 0 ? texts : { ...texts, software: JSON.stringify(all) };
+}
+
+/** The overrides of the next update, from raw config values. Ignores invalid values, which the validation reports. */
+export function nextOverrides(
+    texts: Readonly<Record<"software" | "kubernetesVersion", string>>,
+    cluster?: Versioned,
+): Overrides {
+    const { given } = readKeys(texts);
+    return { ...defaultOverrides(given.kubernetesVersion ?? defaultKubernetes, cluster), ...given.software };
 }

@@ -10,8 +10,8 @@ import {
     parseDownloads,
     software,
 } from "../../base/software";
-import { rawValue, readKeys } from "../../config/readKeys";
-import { defaultOverrides } from "../../config/software";
+import { rawValue } from "../../config/readKeys";
+import { nextOverrides } from "../../config/runningDefaults";
 import type { StackSummary } from "../stack/summary";
 
 /** Files and images that belong in a mirror. */
@@ -29,8 +29,7 @@ export function versionOrDefault(version: string): string {
 
 /** The overrides that the stack's next update has. Ignores an invalid `software`, which the validation reports. */
 export function overridesOf({ values, kubernetesVersion, running }: StackSummary): Overrides {
-    const { given } = readKeys({ software: rawValue(values["software"]) });
-    return { ...defaultOverrides(versionOrDefault(kubernetesVersion), running), ...given.software };
+    return nextOverrides({ software: rawValue(values["software"]), kubernetesVersion }, running);
 }
 
 /** What machines need for a Kubernetes version, with any of these overrides. */
