@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=stack.schema.json
 config:
   aws:region: eu-central-1
   pulumi-kubeadm:platform: aws

@@ -15,7 +15,7 @@ template:
 config:
   platform:
     description: "Where the machines come from: local (containers on this computer), hosts (existing machines) or aws (EC2 instances); for example local"
-    default: local
+    default: ""
   clusterName:
     description: Name of the cluster in kubeconfigs; for example prod-1
     default: ""
@@ -35,22 +35,22 @@ config:
     description: "Number of etcd machines when etcd is external: 1, 3 or 5; for example 3"
     default: 3
   workerNodes:
-    description: Number of nodes in the pool worker, 0 or more; for example 2
+    description: Number of nodes in the pool worker; for example 2
     default: 2
   workerPools:
-    description: "Additional worker pools by name, each with count or autoscaling, and optionally labels, taints, kubelet, kubeletExtraArgs, containerd, cpus, memory and maxUnavailable; for example {gpu: {count: 2, labels: {example.com/gpu: a100}}}"
+    description: "Additional worker pools by name, each with count or autoscaling; for example {gpu: {count: 2, labels: {example.com/gpu: a100}}}"
     default: {}
   withoutNodes:
-    description: Workers to remove from the cluster, by name; for example [worker-2]
+    description: Workers to remove, by name; for example [worker-2]
     default: []
   replace:
-    description: "Names of machines to replace: nodes, etcd members, load balancers, admin or bastion; for example [control-plane-1]"
+    description: "Machines to replace once: nodes, etcd members, load balancers, admin or bastion; for example [control-plane-1]"
     default: []
   deletionProtection:
     description: Protects the cluster from being destroyed, and requires confirmDeletion for config changes that lose data; for example true
     default: false
   confirmDeletion:
-    description: Confirms changes that would otherwise be refused because they lose data; for example [worker-2]
+    description: Confirms changes that lose data, by naming the pool, node or private key to delete; for example [worker-2]
     default: []
   workerMaxUnavailable:
     description: How many nodes of the pool worker may be unavailable at a time; percentages are rounded up; for example 25%
@@ -77,7 +77,7 @@ config:
     description: Additional names and addresses for the API server certificate; for example [api.example.com]
     default: []
   etcdCertSANs:
-    description: Additional names and addresses for the server and peer certificates of all etcd members, stacked or external; for example [etcd.example.com]
+    description: Additional names and addresses for etcd's server and peer certificates; for example [etcd.example.com]
     default: ""
   apiServerExtraArgs:
     description: "Extra flags for kube-apiserver; for example {max-requests-inflight: 800}"
@@ -92,10 +92,10 @@ config:
     description: 'Extra flags for etcd; for example {quota-backend-bytes: "8589934592"}'
     default: {}
   controlPlaneFiles:
-    description: "Files to mount into the control plane pods, as a map of file name to content; for example {audit-policy.yaml: TEXT}"
+    description: "File contents for control plane pods, by name; for example {audit-policy.yaml: TEXT}"
     default: {}
   extraVolumes:
-    description: "Extra host volumes (kubeadm's extraVolumes) for apiServer, controllerManager and scheduler; for example {apiServer: [{name: audit, hostPath: /srv/audit, mountPath: /srv/audit}]}"
+    description: "Host volumes for apiServer, controllerManager and scheduler, each with name, hostPath, mountPath, and optionally readOnly and pathType; for example {apiServer: [{name: audit, hostPath: /srv/audit, mountPath: /srv/audit}]}"
     default: {}
   extraEnvs:
     description: 'Extra environment variables for apiServer, controllerManager and scheduler; for example {scheduler: {GOGC: "90"}}'
@@ -104,34 +104,34 @@ config:
     description: "KubeletConfiguration fields for all nodes; for example {maxPods: 50}"
     default: {}
   kubeletExtraArgs:
-    description: "Extra flags for the kubelet on all nodes; for example {v: 2}"
+    description: "Extra flags for the kubelet on all nodes; for example {max-pods: 200}"
     default: ""
   cloudProvider:
-    description: external if you install a cloud controller manager that initializes the nodes, otherwise none; for example external
+    description: external if you install a cloud controller manager, otherwise none; for example external
     default: ""
   kubeProxy:
     description: "KubeProxyConfiguration fields for all nodes; for example {metricsBindAddress: 0.0.0.0:10249}"
     default: {}
   kubeProxyMode:
-    description: "Mode of kube-proxy: nftables, iptables, auto, or none to run without kube-proxy; for example nftables"
+    description: "Mode of kube-proxy: nftables, iptables, auto or none; for example nftables"
     default: auto
   controlPlaneLabels:
     description: "Node labels for all control planes; for example {example.com/pool: system}"
     default: {}
   workerLabels:
-    description: "Node labels for the default worker pool, which is named worker; for example {example.com/pool: general}"
+    description: "Node labels for the pool worker; for example {example.com/pool: general}"
     default: {}
   controlPlaneTaints:
     description: Taints for all control planes; for example [node-role.kubernetes.io/control-plane:NoSchedule]
     default: ""
   workerTaints:
-    description: Taints for the default worker pool, which is named worker; for example [example.com/pool=batch:NoSchedule]
+    description: Taints for the pool worker, as key=value:Effect or key:Effect; for example [example.com/pool=batch:NoSchedule]
     default: []
   nodes:
     description: "Settings of individual nodes, by machine name; for example {worker-1: {labels: {disk: ssd}}}"
     default: {}
   patches:
-    description: 'kubeadm patches, as a map of file name to content; for example {kube-apiserver0+merge.yaml: "metadata: {labels: {team: platform}}"}'
+    description: 'kubeadm patches by file name; for example {kube-apiserver0+merge.yaml: "metadata: {labels: {team: platform}}"}'
     default: {}
   cni:
     description: "Pod network: flannel, cilium, or none to install one yourself; for example flannel"
@@ -167,10 +167,10 @@ config:
     description: Addresses, CIDRs or ranges that MetalLB assigns to Services of type LoadBalancer; for example [172.30.0.200-172.30.0.220]
     default: ""
   manifests:
-    description: "Manifests to apply in order, each with a name and one source: url, file or yaml"
+    description: "Manifests to apply in order, each with a name and one source: url, file or yaml; for example [{name: shop, file: shop.yaml}]"
     default: ""
   charts:
-    description: Helm charts to install in order, each with name and either url or file
+    description: "Helm charts to install in order, each with name and either url or file; for example [{name: shop, file: shop-1.0.0.tgz}]"
     default: ""
   addonSecrets:
     description: Secret values for charts and manifests, by chart or manifest name; set it with pulumi config set --secret addonSecrets
@@ -182,7 +182,7 @@ config:
     description: "Version of the key that encrypts Secrets in etcd: 0 disables encryption, and raising the number rotates the key; for example 1"
     default: ""
   kubeconfigs:
-    description: "Additional, revocable kubeconfigs, as a map of name to settings; for example {shop: {role: edit, namespaces: [shop], days: 90}}"
+    description: "Additional, revocable kubeconfigs by name; for example {shop: {role: edit, namespaces: [shop], days: 90}}"
     default: ""
   adminOutputs:
     description: Whether the stack outputs include the administrator's kubeconfig, the SSH keys and the credentials for snapshots; for example false
@@ -212,7 +212,7 @@ config:
     description: Registry and path from which nodes pull the control plane, etcd, kube-proxy, CoreDNS and pause images; for example registry.example.com/kubernetes
     default: ""
   registryMirrors:
-    description: "Mirror URLs by registry; containerd tries them before the registry itself; for example {docker.io: [https://mirror.example.com]}"
+    description: "Mirror URLs by registry; for example {docker.io: [https://mirror.example.com]}"
     default: {}
   registryCas:
     description: CA certificates of registries and mirrors, by host
@@ -233,7 +233,7 @@ config:
     description: pulumi up renews kubeadm's certificates if they expire within this many days (1 to 300); for example 90
     default: 90
   etcdSnapshots:
-    description: "Scheduled snapshots on each etcd member: every is the interval (5m, 10m, 15m, 20m, 30m, 1h, 2h, 3h, 4h, 6h, 8h, 12h, 24h or never), and keep is how many are kept (1 to 1000, including unscheduled snapshots); for example {every: 6h, keep: 28}"
+    description: "Scheduled snapshots on each etcd member: every is the interval (5m, 10m, 15m, 20m, 30m, 1h, 2h, 3h, 4h, 6h, 8h, 12h, 24h or never), and keep is how many are kept (1 to 1000, including unscheduled snapshots); for example {every: 1h, keep: 48}"
     default:
       every: 6h
       keep: 28
@@ -241,7 +241,7 @@ config:
     description: The accessKeyId and secretAccessKey that machines use to upload etcd snapshots to S3; set it with pulumi config set --secret etcdSnapshotsLogin
     default: ""
   etcdSnapshotsReadLogin:
-    description: The accessKeyId and secretAccessKey for downloading etcd snapshots from S3; set it with pulumi config set --secret etcdSnapshotsReadLogin
+    description: The accessKeyId and secretAccessKey for downloading snapshots from S3; set it with pulumi config set --secret etcdSnapshotsReadLogin
     default: ""
   etcdSnapshotsKey:
     description: Encryption key for etcd snapshots in S3, as 64 hexadecimal digits; set it with pulumi config set --secret etcdSnapshotsKey
@@ -250,10 +250,10 @@ config:
     description: "The etcd snapshot to restore: a path on this computer or an s3:// URL; for example .state/dev/backups/etcd-20261121T130049Z-manual.db"
     default: ""
   restoreFromCluster:
-    description: "Allows restoreFrom to name a snapshot of another cluster: the one with this name; for example production"
+    description: Name of another cluster whose snapshot restoreFrom may restore; for example production
     default: ""
   mirror:
-    description: Base URL (https://, http:// or file://) of a mirror to use instead of the upstream download sites; for example https://mirror.example.com
+    description: Base URL (https://, http:// or file://) of a download mirror; for example https://mirror.example.com
     default: ""
   localSubnet:
     description: CIDR of the Docker network for platform local, /16 to /24; for example 172.30.0.0/24

@@ -5,7 +5,7 @@ import { HiddenOutputs, lastHiddenOutputs } from "./components/changes/hiddenOut
 import { lastOutputsOfStack, resourcesOfStack } from "./components/changes/lastOutputs";
 import { bucketAccessOf } from "./components/etcd/s3/bucket";
 import { createPlatform, platforms } from "./components/platforms/platforms";
-import { readConfig } from "./config";
+import { readConfig, typedKeys } from "./config";
 import { makeCluster } from "./components/kubeadmCluster/makeCluster";
 
 /** The default of `Error.stackTraceLimit` in Node.js. */
@@ -27,6 +27,7 @@ export = async () => {
     const config = readConfig(platforms, parseFacts(last.facts));
     const { cluster, platform, facts, nodes, access, keyOutput, appsOutput } = await makeCluster({
         config,
+        typedKeys: typedKeys(),
         last,
         resources,
         createPlatform,

@@ -50,14 +50,12 @@ export interface KubeadmClusterArgs {
      */
     software?: pulumi.Input<Record<string, any>>;
     /**
-     * Additional worker pools by name, each with `count` or `autoscaling`, and optionally `labels`, `taints`,
-     * `kubelet`, `kubeletExtraArgs`, `containerd`, `cpus`, `memory` and `maxUnavailable`.
+     * Additional worker pools by name, each with `count` or `autoscaling`.
      */
     workerPools?: pulumi.Input<Record<string, any>>;
     /**
-     * Names of machines to replace: nodes, etcd members, load balancers, `admin` or `bastion`. Adding a name
-     * replaces that machine once. To replace it again, remove the name, run `pulumi up`, and add the name back.
-     * The list is ignored until the cluster's first `pulumi up` has completed.
+     * Machines to replace once: nodes, etcd members, load balancers, `admin` or `bastion`. To repeat, remove the
+     * name for one update. Ignored until the first update has completed.
      */
     replace?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -66,10 +64,8 @@ export interface KubeadmClusterArgs {
      */
     deletionProtection?: pulumi.Input<boolean>;
     /**
-     * Confirms changes that would otherwise be refused because they lose data. List the names of the things to
-     * delete, such as the pool `worker`, the node `worker-2` or the private key `etcd-key`. Each entry confirms
-     * only one update, and may stay in the list afterwards. A repeated request needs the cluster's serial, as in
-     * `worker-2@7`.
+     * Confirms changes that lose data, by naming the pool, node or private key to delete. An entry confirms one
+     * update, and may stay. A repeat needs the cluster's serial, as in `worker-2@7`.
      */
     confirmDeletion?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -111,8 +107,8 @@ export interface KubeadmClusterArgs {
      */
     certSANs?: pulumi.Input<pulumi.Input<string>[]>;
     /**
-     * Additional names and addresses for the server and peer certificates of all etcd members, stacked or
-     * external. Changing the list reissues the certificates without a restart.
+     * Additional names and addresses for etcd's server and peer certificates. A change reissues them without a
+     * restart.
      */
     etcdCertSANs?: pulumi.Input<pulumi.Input<string>[]>;
     /**
@@ -132,12 +128,12 @@ export interface KubeadmClusterArgs {
      */
     etcdExtraArgs?: pulumi.Input<Record<string, any>>;
     /**
-     * Files to mount into the control plane pods, as a map of file name to content. You can set the contents as
-     * Pulumi secrets.
+     * File contents for control plane pods, by name. They may be secrets.
      */
     controlPlaneFiles?: pulumi.Input<Record<string, any>>;
     /**
-     * Extra host volumes (kubeadm's extraVolumes) for `apiServer`, `controllerManager` and `scheduler`.
+     * Host volumes for `apiServer`, `controllerManager` and `scheduler`, each with `name`, `hostPath`,
+     * `mountPath`, and optionally `readOnly` and `pathType`.
      */
     extraVolumes?: pulumi.Input<Record<string, any>>;
     /**
@@ -153,8 +149,8 @@ export interface KubeadmClusterArgs {
      */
     kubeletExtraArgs?: pulumi.Input<Record<string, any>>;
     /**
-     * `external` if you install a cloud controller manager that initializes the nodes, otherwise `none`. To change
-     * the value later, also list the running nodes in the config key `replace`.
+     * `external` if you install a cloud controller manager, otherwise `none`. To change it, also `replace` the
+     * running nodes.
      */
     cloudProvider?: pulumi.Input<string>;
     /**
@@ -162,10 +158,9 @@ export interface KubeadmClusterArgs {
      */
     kubeProxy?: pulumi.Input<Record<string, any>>;
     /**
-     * Mode of kube-proxy: `nftables`, `iptables`, `auto`, or `none` to run without kube-proxy. `auto` chooses
-     * once, when the cluster is created: nftables from Kubernetes 1.37 if the first control plane supports it,
-     * otherwise iptables. `none` is for a pod network that replaces kube-proxy, and requires `cni: cilium` or
-     * `cni: none`. After switching to `none`, reboot the machines to clear kube-proxy's rules.
+     * Mode of kube-proxy: `nftables`, `iptables`, `auto` or `none`. `auto` chooses at creation: nftables from
+     * Kubernetes 1.37 if the first control plane supports it, otherwise iptables. `none` requires `cni: cilium` or
+     * your own replacement; after switching, reboot the machines to clear old rules.
      * @default auto
      */
     kubeProxyMode?: pulumi.Input<string>;
@@ -174,7 +169,7 @@ export interface KubeadmClusterArgs {
      */
     controlPlaneLabels?: pulumi.Input<Record<string, any>>;
     /**
-     * Node labels for the default worker pool, which is named `worker`.
+     * Node labels for the pool `worker`.
      */
     workerLabels?: pulumi.Input<Record<string, any>>;
     /**
@@ -182,16 +177,17 @@ export interface KubeadmClusterArgs {
      */
     controlPlaneTaints?: pulumi.Input<pulumi.Input<string>[]>;
     /**
-     * Taints for the default worker pool, which is named `worker`.
+     * Taints for the pool `worker`, as `key=value:Effect` or `key:Effect`. Effects are `NoSchedule`,
+     * `PreferNoSchedule` and `NoExecute`.
      */
     workerTaints?: pulumi.Input<pulumi.Input<string>[]>;
     /**
-     * Settings of individual nodes, by machine name. `labels`, `taints` and `kubeletExtraArgs` are added to those
-     * of the node's pool. `name` sets the node's name in Kubernetes.
+     * Settings of individual nodes, by machine name. `labels`, `taints` and `kubeletExtraArgs` are merged over the
+     * pool's. `name` sets the node's name in Kubernetes.
      */
     nodes?: pulumi.Input<Record<string, any>>;
     /**
-     * kubeadm patches, as a map of file name to content.
+     * kubeadm patches by file name.
      */
     patches?: pulumi.Input<Record<string, any>>;
     /**
@@ -264,8 +260,8 @@ export interface KubeadmClusterArgs {
      */
     encryptionKeyVersion?: pulumi.Input<number>;
     /**
-     * Additional, revocable kubeconfigs, as a map of name to settings. Each has a `role`, and optionally
-     * `namespaces` and a lifetime in `days`.
+     * Additional, revocable kubeconfigs by name. Each has a `role`, and optionally `namespaces` and a lifetime in
+     * `days`.
      */
     kubeconfigs?: pulumi.Input<Record<string, any>>;
     /**
@@ -304,7 +300,7 @@ export interface KubeadmClusterArgs {
      */
     imageRepository?: pulumi.Input<string>;
     /**
-     * Mirror URLs by registry; containerd tries them before the registry itself.
+     * Mirror URLs by registry.
      */
     registryMirrors?: pulumi.Input<Record<string, any>>;
     /**
@@ -346,8 +342,7 @@ export interface KubeadmClusterArgs {
      */
     etcdSnapshotsLogin?: pulumi.Input<Record<string, any>>;
     /**
-     * The `accessKeyId` and `secretAccessKey` for downloading etcd snapshots from S3. They are used only on the
-     * computer that runs Pulumi, and are never sent to the cluster's machines.
+     * The `accessKeyId` and `secretAccessKey` for downloading snapshots from S3. Never sent to machines.
      */
     etcdSnapshotsReadLogin?: pulumi.Input<Record<string, any>>;
     /**
@@ -360,12 +355,12 @@ export interface KubeadmClusterArgs {
      */
     restoreFrom?: pulumi.Input<string>;
     /**
-     * Allows `restoreFrom` to name a snapshot of another cluster: the one with this name.
+     * Name of another cluster whose snapshot `restoreFrom` may restore.
      */
     restoreFromCluster?: pulumi.Input<string>;
     /**
-     * Base URL (`https://`, `http://` or `file://`) of a mirror to use instead of the upstream download sites.
-     * `npm start` also downloads its own tools from the mirror; from a `file://` mirror, only on platform `local`.
+     * Base URL (`https://`, `http://` or `file://`) of a download mirror. The CLI's tools come from it too; with
+     * `file://`, only on platform `local`.
      */
     mirror?: pulumi.Input<string>;
     /**

@@ -16,16 +16,17 @@ import { dnsRules } from "./rules/dns";
 import { dualStackRules } from "./rules/dualStack";
 import { encryptionRules } from "./rules/encryption";
 import { etcdRules } from "./rules/etcd";
-import { extraArgsRules } from "./rules/extraArgs";
-import { kubeletRules, kubeProxyRules } from "./rules/fields";
+import { componentFlagRules } from "./rules/extraArgs";
+import { kubeletFieldRules, kubeletRules, kubeProxyRules } from "./rules/fields";
 import { haproxyRules } from "./rules/haproxy";
 import { httpProxyRules } from "./rules/httpProxy";
-import { misplacedKeys } from "./misplaced";
+import { keysIn, misplacedKeys } from "./misplaced";
 import { misreadNumbers } from "./misread";
 import type { PlatformTraits } from "./platformTraits";
 import { readKeys, secretKeys } from "./readKeys";
 import { type Running, withRunningDefaults } from "./runningDefaults";
-import { kubeletExtraArgsRules } from "./rules/kubeletExtraArgs";
+import { kubeletFlagRules } from "./rules/kubeletExtraArgs";
+import { kubeletFlagCombinationRules } from "./rules/kubeletFlagCombinations";
 import { labelAndTaintRules } from "./rules/labels";
 import { leaderElectionRules } from "./rules/leaderElection";
 import { policyRules, subnetRules } from "./rules/network";
@@ -40,7 +41,8 @@ import { staticPodRules } from "./rules/staticPods";
 import { sysctlRules } from "./rules/sysctls";
 import { versionRules } from "./rules/version";
 import { softwareRules } from "./software";
-import { throwAll } from "../base/problems";
+import { missingPlatformProblems } from "./unusedKeys";
+import { throwAll, withoutRepeats } from "../base/problems";
 import { withUnixLineEnds } from "../base/yamlInput";
 
 type Rule = (config: ClusterConfig, platform: PlatformTraits) => string[];
@@ -53,7 +55,7 @@ type Platforms = Readonly<
     >
 >;
 
-/** Validation rules that apply on every platform. */
+/** Validation rules that apply on every platform. Each should read few keys; see `runRule`. */
 const rules: readonly Rule[] = [
     countRules,
     etcdRules,
@@ -71,15 +73,17 @@ const rules: readonly Rule[] = [
     ingressRules,
     addressRules,
     dnsRules,
-    extraArgsRules,
+    ...componentFlagRules,
     controlPlaneFileRules,
     encryptionRules,
     staticPodRules,
     leaderElectionRules,
+    kubeletFieldRules,
     kubeletRules,
-    kubeletExtraArgsRules,
+    ...kubeletFlagRules,
+    kubeletFlagCombinationRules,
     kubeProxyRules,
-    labelAndTaintRules,
+    ...labelAndTaintRules,
     patchRules,
     sysctlRules,
     containerdRules,
@@ -110,9 +114,14 @@ export function readConfig(platforms: Platforms, running?: Running): ClusterConf
         process.env.PULUMI_CONFIG_SECRET_KEYS?.includes(`"${prefix}${key}"`),
     );
     throwAll(`Pulumi.${pulumi.getStack()}.yaml`, encrypted.map(secretInPublicKey));
-    const typed = { file: stackFile(), project: pulumi.getProject() };
+    const typed = { file: stackFile(), project: pulumi.getProject(), isNew: running === undefined };
     const given = withRunningDefaults(texts, running);
     return parseConfig(platforms, pulumi.getStack(), given, plainTextSecrets(prefix, texts), typed);
+}
+
+/** The config keys that Pulumi.<stack>.yaml names. */
+export function typedKeys(): string[] {
+    return keysIn(stackFile(), pulumi.getProject());
 }
 
 /** The raw text of Pulumi.<stack>.yaml; empty if the file is not in the working directory. */
@@ -133,7 +142,8 @@ function plainTextSecrets(prefix: string, texts: Readonly<Record<string, string>
  * Parses and validates raw config values. A key set to an empty string or map gets its default.
  *
  * @param plainTextKeys The secrets that the user forgot to encrypt.
- * @param typed The stack file as the user wrote it, to detect mistakes such as wrong indentation.
+ * @param typed The stack file as the user wrote it, to detect mistakes such as wrong indentation. `isNew`
+ * says that it would create a cluster.
  * @param subject Where the values came from, for error messages.
  */
 export function parseConfig(
@@ -141,13 +151,15 @@ export function parseConfig(
     stack: string,
     texts: Readonly<Record<string, string>>,
     plainTextKeys: readonly string[] = [],
-    typed = { file: "", project: "" },
+    typed: { file: string; project: string; isNew?: boolean } = { file: "", project: "" },
     subject = `Pulumi.${stack}.yaml`,
 ): ClusterConfig {
     // Stop here if a key is wrongly indented or prefixed. Pulumi ignores such a key, so further errors would be
     // misleading.
-    throwAll(subject, misplacedKeys(typed.file, typed.project));
-    const { given, problems, unread } = readKeys(texts);
+    throwAll(subject, withoutRepeats(misplacedKeys(typed.file, typed.project)));
+    const { given, problems, unread: invalid } = readKeys(texts);
+    const noPlatform = typed.isNew === true ? missingPlatformProblems(texts) : [];
+    const unread = noPlatform.length > 0 ? [...invalid, "platform"] : invalid;
     const platform = platforms[given.platform ?? defaults.platform];
     const config = withDefaults(stack, { ...platform.defaults, ...given });
     const plainTextProblems = plainTextKeys.map(
@@ -155,12 +167,14 @@ export function parseConfig(
             `${key}: is stored in plain text; encrypt it with npm run pulumi -- config set --secret ${key} < FILE, where FILE contains the value`,
     );
     const platformRules = unread.includes("platform") ? [] : [platform.rules];
-    throwAll(subject, [
+    const all = [
+        ...noPlatform,
         ...problems,
         ...plainTextProblems,
         ...misreadNumbers(typed.file, typed.project, given),
         ...[...rules, ...platformRules].flatMap((rule) => runRule(rule, config, platform, unread)),
-    ]);
+    ];
+    throwAll(subject, withoutRepeats(all));
     return deepFreeze(config);
 }
 

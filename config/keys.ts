@@ -50,7 +50,7 @@ import { bareVersion } from "./values/version";
 export const clusterKeys = {
     /**
      * Where the machines come from: `local` (containers on this computer), `hosts` (existing machines) or `aws` (EC2
-     * instances).
+     * instances). A new cluster with `hosts` or `awsZones` must set it.
      */
     platform: {
         type: "text",
@@ -90,7 +90,7 @@ export const clusterKeys = {
     controlPlaneNodes: { type: "number", read: wholeNumber, default: 3 },
     /**
      * Where etcd runs: `stacked` on the control planes, or `external` on dedicated machines. See
-     * [external etcd](tasks/external-etcd.md).
+     * [external etcd](tasks/machines.md#external-etcd).
      */
     etcd: {
         type: "text",
@@ -100,15 +100,9 @@ export const clusterKeys = {
     },
     /** Number of etcd machines when `etcd` is `external`: 1, 3 or 5. */
     etcdNodes: { type: "number", read: wholeNumber, default: 3 },
-    /**
-     * Number of nodes in the pool `worker`, 0 or more. In a cluster without workers, the control planes run the
-     * workloads.
-     */
+    /** Number of nodes in the pool `worker`. Without any workers, the control planes run the workloads. */
     workerNodes: { type: "number", read: wholeNumber, default: 2 },
-    /**
-     * Additional worker pools by name, each with `count` or `autoscaling`, and optionally `labels`, `taints`,
-     * `kubelet`, `kubeletExtraArgs`, `containerd`, `cpus`, `memory` and `maxUnavailable`.
-     */
+    /** Additional worker pools by name, each with `count` or `autoscaling`. See [pools](#pools-of-workers). */
     workerPools: {
         type: "map",
         read: workerPoolMap,
@@ -116,14 +110,13 @@ export const clusterKeys = {
         example: "{gpu: {count: 2, labels: {example.com/gpu: a100}}}",
     },
     /**
-     * Workers to remove from the cluster, by name. Leave `workerNodes` or the pool's `count` unchanged. For example,
-     * `workerNodes: 3` with `withoutNodes: [worker-2]` gives worker-1 and worker-3.
+     * Workers to remove, by name. Leave the pool's size unchanged: `workerNodes: 3` with `withoutNodes: [worker-2]`
+     * gives worker-1 and worker-3.
      */
     withoutNodes: { type: "list of nodes", read: textList, default: [], example: "[worker-2]" },
     /**
-     * Names of machines to replace: nodes, etcd members, load balancers, `admin` or `bastion`. Adding a name replaces
-     * that machine once. To replace it again, remove the name, run `pulumi up`, and add the name back. The list is
-     * ignored until the cluster's first `pulumi up` has completed.
+     * Machines to replace once: nodes, etcd members, load balancers, `admin` or `bastion`. To repeat, remove the name
+     * for one update. Ignored until the first update has completed.
      */
     replace: { type: "list of nodes", read: textList, default: [], example: "[control-plane-1]" },
     /**
@@ -132,10 +125,8 @@ export const clusterKeys = {
      */
     deletionProtection: { type: "boolean", read: trueOrFalse, default: false, example: "true" },
     /**
-     * Confirms changes that would otherwise be refused because they lose data. List the names of the things to delete,
-     * such as the pool `worker`, the node `worker-2` or the private key `etcd-key`. Each entry confirms only one
-     * update, and may stay in the list afterwards. A repeated request needs the cluster's serial, as in `worker-2@7`.
-     * See [protection](tasks/protection.md).
+     * Confirms changes that lose data, by naming the pool, node or private key to delete. An entry confirms one update,
+     * and may stay. A repeat needs the cluster's serial, as in `worker-2@7`. See [protection](tasks/protection.md).
      */
     confirmDeletion: { type: "list of text", read: textList, default: [], example: "[worker-2]" },
     /** How many nodes of the pool `worker` may be unavailable at a time; percentages are rounded up. */
@@ -150,17 +141,17 @@ export const clusterKeys = {
     },
     /**
      * Pod network CIDR, from which each node gets a /24. On platform `aws`, a node and its replacement briefly exist
-     * together and need a /24 each. For [dual stack](dual-stack.md), add an IPv6 CIDR after a comma.
+     * together and need a /24 each. For [dual stack](networking.md#dual-stack), add an IPv6 CIDR after a comma.
      */
     podSubnet: {
-        type: "text",
+        type: "CIDRs",
         read: subnets,
         default: "10.244.0.0/16",
         fixed: "determines the addresses of running pods",
     },
     /** Service network CIDR, /12 to /28. For dual stack, add an IPv6 CIDR after a comma. */
     serviceSubnet: {
-        type: "text",
+        type: "CIDRs",
         read: subnets,
         default: "10.96.0.0/12",
         fixed: "determines the addresses of existing Services",
@@ -200,8 +191,7 @@ export const clusterKeys = {
         setting: restarts.apiServer,
     },
     /**
-     * Additional names and addresses for the server and peer certificates of all etcd members, stacked or external.
-     * Changing the list reissues the certificates without a restart.
+     * Additional names and addresses for etcd's server and peer certificates. A change reissues them without a restart.
      */
     etcdCertSANs: {
         type: "list of text",
@@ -210,7 +200,7 @@ export const clusterKeys = {
         example: "[etcd.example.com]",
         setting: { controlPlane: "etcd's certificates are reissued without a restart" },
     },
-    /** Extra flags for kube-apiserver. */
+    /** Extra flags for kube-apiserver. See [flags](#flags-of-the-control-plane). */
     apiServerExtraArgs: {
         type: "map of flags",
         read: extraArgs,
@@ -242,14 +232,11 @@ export const clusterKeys = {
         example: '{quota-backend-bytes: "8589934592"}',
         setting: restarts.etcd,
     },
-    /**
-     * Files to mount into the control plane pods, as a map of file name to content. You can set the contents as Pulumi
-     * secrets. See [files for flags](#files-for-flags).
-     */
+    /** File contents for control plane pods, by name. They may be secrets. See [files for flags](#files-for-flags). */
     controlPlaneFiles: { type: "map of texts", read: textMap, default: {}, example: "{audit-policy.yaml: TEXT}" },
     /**
-     * Extra host volumes (kubeadm's extraVolumes) for `apiServer`, `controllerManager` and `scheduler`. See
-     * [mounting host files](#files-for-flags).
+     * Host volumes for `apiServer`, `controllerManager` and `scheduler`, each with `name`, `hostPath`, `mountPath`, and
+     * optionally `readOnly` and `pathType`. See [mounting host files](#files-for-flags).
      */
     extraVolumes: {
         type: "map of lists",
@@ -263,11 +250,10 @@ export const clusterKeys = {
     /** KubeletConfiguration fields for all nodes. */
     kubelet: { type: "map", read: anyMap, default: {}, example: "{maxPods: 50}", setting: restarts.kubelet },
     /** Extra flags for the kubelet on all nodes. See [kubelet flags](#kubelet-flags). */
-    kubeletExtraArgs: { type: "map of flags", read: extraArgs, absent: "`{}`", example: "{v: 2}" },
+    kubeletExtraArgs: { type: "map of flags", read: extraArgs, absent: "`{}`", example: "{max-pods: 200}" },
     /**
-     * `external` if you install a cloud controller manager that initializes the nodes, otherwise `none`. To change the
-     * value later, also list the running nodes in the config key `replace`. See
-     * [cloud provider](#external-cloud-provider).
+     * `external` if you install a cloud controller manager, otherwise `none`. To change it, also `replace` the running
+     * nodes. See [cloud provider](#external-cloud-provider).
      */
     cloudProvider: { type: "text", read: oneOf(["external", "none"]), absent: "`none`", example: "external" },
     /** KubeProxyConfiguration fields for all nodes. */
@@ -279,10 +265,9 @@ export const clusterKeys = {
         setting: restarts.kubeProxy,
     },
     /**
-     * Mode of kube-proxy: `nftables`, `iptables`, `auto`, or `none` to run without kube-proxy. `auto` chooses
-     * [once](hosts.md#firewalls), when the cluster is created: nftables from Kubernetes 1.37 if the first control plane
-     * supports it, otherwise iptables. `none` is for a pod network that replaces kube-proxy, and requires `cni: cilium`
-     * or `cni: none`. After switching to `none`, reboot the machines to clear kube-proxy's rules.
+     * Mode of kube-proxy: `nftables`, `iptables`, `auto` or `none`. `auto` chooses [at creation](hosts.md#firewalls):
+     * nftables from Kubernetes 1.37 if the first control plane supports it, otherwise iptables. `none` requires `cni:
+     * cilium` or your own replacement; after switching, reboot the machines to clear old rules.
      */
     kubeProxyMode: {
         type: "text",
@@ -295,7 +280,7 @@ export const clusterKeys = {
     },
     /** Node labels for all control planes. */
     controlPlaneLabels: { type: "map of text", read: labelMap, default: {}, example: "{example.com/pool: system}" },
-    /** Node labels for the default worker pool, which is named `worker`. */
+    /** Node labels for the pool `worker`. */
     workerLabels: { type: "map of text", read: labelMap, default: {}, example: "{example.com/pool: general}" },
     /** Taints for all control planes. In a cluster without workers the default is `[]`. */
     controlPlaneTaints: {
@@ -304,7 +289,10 @@ export const clusterKeys = {
         computed: "`[node-role.kubernetes.io/control-plane:NoSchedule]`",
         example: "[node-role.kubernetes.io/control-plane:NoSchedule]",
     },
-    /** Taints for the default worker pool, which is named `worker`. */
+    /**
+     * Taints for the pool `worker`, as `key=value:Effect` or `key:Effect`. Effects are `NoSchedule`, `PreferNoSchedule`
+     * and `NoExecute`.
+     */
     workerTaints: {
         type: "list of taints",
         read: taintList,
@@ -312,11 +300,11 @@ export const clusterKeys = {
         example: "[example.com/pool=batch:NoSchedule]",
     },
     /**
-     * Settings of individual nodes, by machine name. `labels`, `taints` and `kubeletExtraArgs` are added to those of
-     * the node's pool. `name` sets the node's [name in Kubernetes](#node-names).
+     * Settings of individual nodes, by machine name. `labels`, `taints` and `kubeletExtraArgs` are merged over the
+     * pool's. `name` sets the node's [name in Kubernetes](#node-names).
      */
     nodes: { type: "map", read: nodeSettingsMap, default: {}, example: "{worker-1: {labels: {disk: ssd}}}" },
-    /** kubeadm patches, as a map of file name to content. */
+    /** kubeadm patches by file name. See [patches](#kubeadm-patches). */
     patches: {
         type: "map of text",
         read: textMap,
@@ -324,14 +312,14 @@ export const clusterKeys = {
         example: '{kube-apiserver0+merge.yaml: "metadata: {labels: {team: platform}}"}',
         setting: {},
     },
-    /** Pod network: `flannel`, `cilium`, or `none` to install one yourself. See [Cilium](cilium.md). */
+    /** Pod network: `flannel`, `cilium`, or `none` to install one yourself. See [Cilium](networking.md#cilium). */
     cni: {
         type: "text",
         read: oneOf(["flannel", "cilium", "none"]),
         default: "flannel",
         fixed: "selects the network plugin of running pods",
     },
-    /** Version and digest of Cilium's Helm chart. See [upgrading Cilium](cilium.md#change-and-upgrade). */
+    /** Version and digest of Cilium's Helm chart. See [upgrading Cilium](networking.md#change-and-upgrade). */
     ciliumChart: {
         type: "text",
         read: ciliumChart,
@@ -340,7 +328,7 @@ export const clusterKeys = {
     },
     /** Helm values for the Cilium chart. */
     ciliumValues: { type: "map", read: anyMap, absent: "`{}`", example: "{hubble: {relay: {enabled: true}}}" },
-    /** Whether to install a CronJob that renews [Hubble's certificates](cilium.md#hubbles-certificates). */
+    /** Whether to install a CronJob that renews [Hubble's certificates](networking.md#hubbles-certificates). */
     hubbleRenewal: { type: "boolean", read: trueOrFalse, absent: "`true` for a new cluster", example: "true" },
     /** Whether NetworkPolicies are enforced: `enforced` or `none`. See [network policies](#network-policies). */
     networkPolicies: {
@@ -385,9 +373,9 @@ export const clusterKeys = {
      * Manifests to apply in order, each with a `name` and one source: `url`, `file` or `yaml`. See
      * [charts and manifests](charts.md).
      */
-    manifests: { type: "list of maps", read: manifests, absent: "`[]`" },
+    manifests: { type: "list of maps", read: manifests, absent: "`[]`", example: "[{name: shop, file: shop.yaml}]" },
     /** Helm charts to install in order, each with `name` and either `url` or `file`. See [charts and manifests](charts.md). */
-    charts: { type: "list of maps", read: charts, absent: "`[]`" },
+    charts: { type: "list of maps", read: charts, absent: "`[]`", example: "[{name: shop, file: shop-1.0.0.tgz}]" },
     /** Secret values for `charts` and `manifests`, by chart or manifest name. See [secrets](charts.md#secrets). */
     addonSecrets: { type: "map of maps", read: addonSecrets, absent: "`{}`", secret: true },
     /**
@@ -407,8 +395,8 @@ export const clusterKeys = {
         setting: {},
     },
     /**
-     * Additional, revocable kubeconfigs, as a map of name to settings. Each has a `role`, and optionally `namespaces`
-     * and a lifetime in `days`. See [access](tasks/access.md).
+     * Additional, revocable kubeconfigs by name. Each has a `role`, and optionally `namespaces` and a lifetime in
+     * `days`. See [access](tasks/access.md).
      */
     kubeconfigs: {
         type: "map of maps",
@@ -461,7 +449,7 @@ export const clusterKeys = {
         example: "{vm.max_map_count: 262144}",
         setting: {},
     },
-    /** Extra containerd configuration in TOML, for all nodes. See [containerd](#containerd). */
+    /** Extra containerd configuration in TOML, for all nodes. See [containerd](#container-runtime). */
     containerd: { type: "TOML", read: text, default: "", example: "oom_score = -500", setting: restarts.containerd },
     /**
      * Registry and path from which nodes pull the control plane, etcd, kube-proxy, CoreDNS and pause images. See
@@ -474,10 +462,7 @@ export const clusterKeys = {
         example: "registry.example.com/kubernetes",
         fixed: "determines the image names on running nodes (to pull from elsewhere, use registryMirrors)",
     },
-    /**
-     * Mirror URLs by registry; containerd tries them before the registry itself. See
-     * [registry mirrors](#mirrors-of-registries).
-     */
+    /** Mirror URLs by registry. See [registry mirrors](#mirrors-of-registries). */
     registryMirrors: {
         type: "map of lists",
         read: registryMirrors,
@@ -522,15 +507,12 @@ export const clusterKeys = {
      * Scheduled snapshots on each etcd member: `every` is the interval (5m, 10m, 15m, 20m, 30m, 1h, 2h, 3h, 4h, 6h, 8h,
      * 12h, 24h or `never`), and `keep` is how many are kept (1 to 1000, including unscheduled snapshots). See
      * [snapshots](tasks/backup-and-restore.md). The fields `to`, `endpoint`, `region` and `ca` configure
-     * [S3 uploads](tasks/s3.md).
+     * [S3 uploads](tasks/backup-and-restore.md#snapshots-in-s3).
      */
-    etcdSnapshots: { type: "map", read: etcdSnapshots, default: etcdSnapshots({}) },
+    etcdSnapshots: { type: "map", read: etcdSnapshots, default: etcdSnapshots({}), example: "{every: 1h, keep: 48}" },
     /** The `accessKeyId` and `secretAccessKey` that machines use to upload etcd snapshots to S3. */
     etcdSnapshotsLogin: { type: "map", read: s3Login, absent: "the machines' IAM role on AWS", secret: true },
-    /**
-     * The `accessKeyId` and `secretAccessKey` for downloading etcd snapshots from S3. They are used only on the
-     * computer that runs Pulumi, and are never sent to the cluster's machines.
-     */
+    /** The `accessKeyId` and `secretAccessKey` for downloading snapshots from S3. Never sent to machines. */
     etcdSnapshotsReadLogin: {
         type: "map",
         read: s3Login,
@@ -549,11 +531,11 @@ export const clusterKeys = {
         absent: "none",
         example: ".state/dev/backups/etcd-20261121T130049Z-manual.db",
     },
-    /** Allows `restoreFrom` to name a snapshot of another cluster: the one with this name. */
+    /** Name of another cluster whose snapshot `restoreFrom` may restore. */
     restoreFromCluster: { type: "text", read: word, absent: "none", example: "production" },
     /**
-     * Base URL (`https://`, `http://` or `file://`) of a mirror to use instead of the upstream download sites.
-     * `npm start` also downloads its own tools from the mirror; from a `file://` mirror, only on platform `local`.
+     * Base URL (`https://`, `http://` or `file://`) of a download mirror. The CLI's tools come from it too; with
+     * `file://`, only on platform `local`.
      */
     mirror: {
         type: "URL",
@@ -563,7 +545,7 @@ export const clusterKeys = {
     },
 } as const satisfies Keys;
 
-/** All config keys, in the order in which docs/configuration.md lists them. */
+/** All config keys. */
 export const keys = { ...clusterKeys, ...localKeys, ...hostsKeys, ...awsKeys } as const;
 
 /** The config keys that the `KubeadmCluster` component accepts as arguments. */

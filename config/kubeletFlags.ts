@@ -1,5 +1,6 @@
 import type { ClusterConfig } from "./clusterConfig";
 import { autoscalingPools, poolsOf } from "./pools";
+import { flagField } from "./values/flagFields";
 import type { ExtraArgs } from "./values/readers";
 
 /** The user's kubelet flags, by machine name or autoscaling pool name. Names without any flags are omitted. */
@@ -41,8 +42,20 @@ export function lastValue(flags: ExtraArgs | undefined, flag: string): string | 
     return [flags?.[flag]].flat().at(-1);
 }
 
-/** Whether a kubelet flag overrides this KubeletConfiguration field on some node. */
-export function isOverriddenByFlag(flags: KubeletFlags, field: string): boolean {
-    const name = field === "reservedSystemCPUs" ? "reservedcpus" : field.replace(/Percent$/, "").toLowerCase();
-    return Object.values(flags).some((own) => Object.keys(own).some((flag) => flag.replaceAll("-", "") === name));
+/** The kubelet flags of the cluster, of each pool and of each node, each with its path in the configuration. */
+export function kubeletFlagSources(config: ClusterConfig): (readonly [path: string, flags: ExtraArgs])[] {
+    return [
+        ["kubeletExtraArgs", config.kubeletExtraArgs ?? {}],
+        ...(["workerPools", "nodes"] as const).flatMap((key) =>
+            Object.keys(config[key]).map(
+                (name) => [`${key}: ${name}: kubeletExtraArgs`, config[key][name]?.kubeletExtraArgs ?? {}] as const,
+            ),
+        ),
+    ];
+}
+
+/** The KubeletConfiguration fields that a flag overrides on some node. */
+export function overriddenFields(config: ClusterConfig): ReadonlySet<string> {
+    const flags = new Set(Object.values(kubeletFlagsOf(config)).flatMap((own) => Object.keys(own)));
+    return new Set([...flags].flatMap((flag) => flagField(flag, [], config.kubernetesVersion)?.field ?? []));
 }

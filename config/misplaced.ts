@@ -25,6 +25,13 @@ export function misplacedKeys(file: string, project: string): string[] {
     });
 }
 
+/** The project's keys in a stack file, without their prefix. */
+export function keysIn(file: string, project: string): string[] {
+    return entriesOf(file)
+        .filter(isInConfig)
+        .flatMap(({ key }) => stripProjectPrefix(key, project) ?? []);
+}
+
 function entriesOf(file: string): Entry[] {
     const lineCounter = new LineCounter();
     const entries: Entry[] = [];

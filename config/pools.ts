@@ -47,7 +47,7 @@ export type PoolConfig = Pick<
 >;
 
 /** All fixed-size pools, in order: the control planes, the pool `worker`, then those of `workerPools`. */
-export function poolsOf(config: PoolConfig): Pool[] {
+export function poolsOf(config: PoolConfig, withoutNodes = config.withoutNodes): Pool[] {
     const controlPlanes: Pool = {
         name: "control-plane",
         role: "control-plane",
@@ -59,7 +59,7 @@ export function poolsOf(config: PoolConfig): Pool[] {
         size: {},
         maxUnavailable: 1,
     };
-    return [controlPlanes, ...workerPools(config)];
+    return [controlPlanes, ...workerPools(config, withoutNodes)];
 }
 
 /** Whether the cluster has exactly one node and no autoscaling pool. */
@@ -99,10 +99,10 @@ export function poolOfName(name: string): string {
 
 /** The node names of all fixed-size pools (worker-1, worker-2, ...), including those listed in `withoutNodes`. */
 export function numberedNodes(config: PoolConfig): string[] {
-    return poolsOf({ ...config, withoutNodes: [] }).flatMap(({ nodes }) => nodes);
+    return poolsOf(config, []).flatMap(({ nodes }) => nodes);
 }
 
-function workerPools(config: PoolConfig): Pool[] {
+function workerPools(config: PoolConfig, withoutNodes: readonly string[]): Pool[] {
     const { workerLabels: labels, workerTaints: taints, workerMaxUnavailable: maxUnavailable } = config;
     const standard: WorkerPool = {
         count: config.workerNodes,
@@ -115,7 +115,7 @@ function workerPools(config: PoolConfig): Pool[] {
     const pools = Object.entries({ worker: standard, ...config.workerPools });
     const named = pools.filter(([, { autoscaling }]) => autoscaling === undefined);
     return named.map(([name, settings]) => {
-        const nodes = numbered(name, settings.count).filter((node) => !config.withoutNodes.includes(node));
+        const nodes = numbered(name, settings.count).filter((node) => !withoutNodes.includes(node));
         return {
             name,
             role: "worker",

@@ -2,7 +2,7 @@ import { didYouMean } from "../base/names";
 import type { ClusterConfig } from "./clusterConfig";
 import type { Key } from "./key";
 import { keys } from "./keys";
-import { problemsIn } from "./values/readers";
+import { problemsIn, type Reader, withExample } from "./values/readers";
 
 const names: readonly string[] = Object.keys(keys);
 
@@ -21,13 +21,18 @@ export function readKeys(texts: Readonly<Record<string, string>>): {
             continue;
         }
         try {
-            given.push([key, keys[key].read(value)]);
+            given.push([key, readerOf(key)(value)]);
         } catch (error) {
             problems.push(...problemsIn(error).map((problem) => `${key}: ${problem}`));
             unread.push(key);
         }
     }
     return { given: Object.fromEntries(given), problems, unread };
+}
+
+function readerOf(name: keyof typeof keys): Reader<unknown> {
+    const { read, example }: Key = keys[name];
+    return example === undefined ? read : withExample(read, `${name}: ${example}`);
 }
 
 /** Converts a config value to the string that Pulumi would pass to the program. Lists and maps become JSON. */

@@ -4,6 +4,8 @@ import { stringify } from "yaml";
 import type { Key } from "../config/key";
 import { argumentKeys, keys } from "../config/keys";
 import { declarations } from "./declarations";
+import { keyTopics } from "./keyTopics";
+import { keySchema, stackSchema } from "./stackSchema";
 
 const root = join(__dirname, "..");
 const platforms = "components/platforms";
@@ -27,19 +29,45 @@ export function schema(): Record<string, { description: string; default: unknown
         return {
             description: summary + (key.secret === true ? `; set it with pulumi config set --secret ${name}` : hint),
             // Use "" if there is no default. Otherwise Pulumi would treat the key as required.
-            default: "default" in key ? key.default : "",
+            // Use it for `platform` too, so that the program can tell whether the user chose one.
+            default: "default" in key && name !== "platform" ? key.default : "",
         };
     });
 }
 
-/** Generates the Markdown list of config keys for docs/configuration.md. */
-export function list(): string {
-    const entries = mapKeys((name, key, description) => {
-        const type = `${key.secret === true ? "secret " : ""}${key.type}`;
-        const fixed = key.fixed === undefined ? "" : ", fixed";
-        return wrapped(`- **\`${name}\`** (${type}, default ${defaultOf(key)}${fixed}): ${description}`);
+/** The part of docs/configuration.md that `tables` generates. Prettier would pad each row to the longest one. */
+export const tablesPlace = /(?<=<!-- prettier-ignore-start -->\n).*?(?=<!-- prettier-ignore-end -->)/s;
+
+/** The Markdown tables of config keys, by topic. */
+export function tables(): string {
+    const rows = mapKeys((name, key, description) => {
+        const [see = "", target] = / See \[[^\]]*\]\(([^)]*)\)\./.exec(description) ?? [];
+        const title = target === undefined ? `\`${name}\`` : `[\`${name}\`](${target})`;
+        const type = `${key.secret === true ? "secret " : ""}${key.type}${key.fixed === undefined ? "" : ", fixed"}`;
+        const cells = [
+            `${title}<a id="${name.toLowerCase()}"></a><br>${type}`,
+            defaultOf(key),
+            description.replace(see, ""),
+        ];
+        return `${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")}\n`;
     });
-    return Object.values(entries).join("");
+    const sections = Object.entries(keyTopics).map(
+        ([topic, names]) =>
+            `\n### ${topic}\n\nKey | Default | Meaning\n---|---|---\n${names.map((name) => rows[name]).join("")}`,
+    );
+    return `${sections.join("")}\n`;
+}
+
+/** The text of stack.schema.json. */
+export function jsonSchema(): string {
+    const schemas = mapKeys((name, key, description) => ({
+        description:
+            `${withoutLinks(description)} Default: ${defaultOf(key)}.` +
+            (key.fixed === undefined ? "" : " Fixed once the cluster exists.") +
+            (key.secret === true ? " Must be a secret." : ""),
+        ...keySchema(name, key),
+    }));
+    return `${JSON.stringify(stackSchema(schemas), undefined, 2)}\n`;
 }
 
 /** The fields of the interface `KubeadmClusterArgs`, as TypeScript source. */
@@ -58,7 +86,7 @@ function argumentType(name: string, { type }: Key): string {
     if (name === "hosts") {
         return "Record<string, KubeadmHost>";
     }
-    const isText = /^(text|path|URL|TOML|IPv4.*|number or percentage)$/.test(type);
+    const isText = /^(text|CIDRs|path|URL|TOML|IPv4.*|number or percentage)$/.test(type);
     const others: Readonly<Record<string, string>> = {
         number: "number",
         boolean: "boolean",
@@ -71,14 +99,6 @@ function argumentType(name: string, { type }: Key): string {
 /** Replaces Markdown links with their text, and drops "See …" sentences. */
 function withoutLinks(text: string): string {
     return text.replace(/ See (below|\[[^\]]*\]\([^)]*\))\./g, "").replace(/\[([^\]]*)\]\([^)]*\)/g, "$1");
-}
-
-/** Wraps a list item at 120 characters, without breaking inside inline code. */
-function wrapped(text: string): string {
-    const [space, kept] = [" ", "\u00a0"];
-    const whole = text.replace(/`[^`]*`/g, (code) => code.replaceAll(space, kept));
-    const lines = whole.replace(/(.{1,118})(?: |$)/g, "$1\n  ");
-    return `${lines.replaceAll(kept, space).trimEnd()}\n`;
 }
 
 function defaultOf(key: Key): string {
@@ -113,7 +133,8 @@ function mapKeys<T>(describe: (name: string, key: Key, description: string) => T
 /** Regenerates the config key descriptions in Pulumi.yaml and other files. The output follows Prettier's style. */
 function main(): void {
     rewrite("Pulumi.yaml", /^config:\n.*/ms, stringify({ config: schema() }, { lineWidth: 0 }));
-    rewrite("docs/configuration.md", /^- \*\*`.*?\n(?=\n)/ms, list());
+    rewrite("docs/configuration.md", tablesPlace, tables());
+    writeFileSync(join(root, "stack.schema.json"), jsonSchema());
     rewrite("components/kubeadmCluster/args.ts", /(?<=KubeadmClusterArgs \{\n).*?(?=^\})/ms, argumentTypes());
     writeFileSync(join(root, "components/package.d.ts"), declarations());
 }

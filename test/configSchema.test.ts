@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { platforms } from "../components/platforms/platforms";
 import { parseConfig } from "../config";
-import { argumentTypes, list, schema } from "../scripts/describeKeys";
+import { argumentTypes, jsonSchema, schema, tables, tablesPlace } from "../scripts/describeKeys";
 import type { Key } from "../config/key";
 import { keys } from "../config/keys";
 import { textsOf } from "./support/configOf";
@@ -19,9 +19,20 @@ describe("the keys of the configuration", () => {
     });
 
     it("are up to date in docs/configuration.md; else run npm run fix", () => {
-        const [, written] = /^(- \*\*`.*?\n)\n/ms.exec(textOf("docs/configuration.md")) ?? [];
+        assert.equal(tablesPlace.exec(textOf("docs/configuration.md"))?.[0], tables());
+    });
 
-        assert.equal(written, list());
+    it("have one anchor each; else add the key to scripts/keyTopics.ts, or rename the heading", () => {
+        const names = Object.keys(keys).map((name) => name.toLowerCase());
+        const anchors = textOf("docs/configuration.md")
+            .toLowerCase()
+            .match(/(?<=<a id=")\w+|(?<=^#+ )\w+$/gm);
+
+        assert.deepEqual(anchors?.filter((anchor) => names.includes(anchor)).sort(), names.sort());
+    });
+
+    it("are up to date in stack.schema.json; else run npm run fix", () => {
+        assert.equal(textOf("stack.schema.json"), jsonSchema());
     });
 
     it("are up to date in KubeadmClusterArgs; else run npm run fix", () => {

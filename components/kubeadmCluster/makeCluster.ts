@@ -31,6 +31,8 @@ import { checkMirrors } from "../mirror/check";
 
 export interface ClusterRequest {
     readonly config: ClusterConfig;
+    /** The keys that the stack file names, if there is one. */
+    readonly typedKeys?: readonly string[];
     /** The cluster's outputs from the last completed `pulumi up`. */
     readonly last: LastOutputs & { readonly access?: ClusterAccess | null };
     /** The cluster's resources in the Pulumi state. */
@@ -93,7 +95,8 @@ export async function makeCluster(request: ClusterRequest): Promise<MadeCluster>
     const { serial, keys, history, attempt } = approval;
     const effects = before === undefined ? [] : [...changeEffects(before, after), ...protectionEffects(before, after)];
     await announceEffects(effects, within?.parent);
-    await Promise.all(configWarnings(config).map((warning) => advise(warning, within?.parent)));
+    const advice = configWarnings(config, request.typedKeys, releases);
+    await Promise.all(advice.map((warning) => advise(warning, within?.parent)));
     await adviseOfMirrors(await checkMirrors(config), within?.parent);
 
     const claimed = new UpdateClaim(`${config.clusterName}-state`, attempt, {

@@ -1,6 +1,8 @@
 import { didYouMean, repeated } from "../../base/names";
+import { listInShort } from "../../base/problems";
 import { builtInAddons, orderedEntries } from "../addons";
 import type { ClusterConfig } from "../clusterConfig";
+import type { AddonEntry } from "../values/addonEntries";
 
 /** Config keys that must not contain secrets, because previews and the state show their values in plain text. */
 export const publicAddonKeys = ["charts", "manifests", "traefik", "ciliumValues"] as const;
@@ -21,7 +23,6 @@ export function addonRules(config: ClusterConfig): string[] {
     );
     const names = entries.map(({ name }) => name);
     const known = [...names, ...builtIn];
-    const ordered = orderedEntries(config).map(({ name }) => name);
     const problems = entries.flatMap(({ key, name, after, values }) =>
         [
             ...(repeated(names).includes(name) ? ["another chart or manifest has this name; rename one"] : []),
@@ -32,11 +33,8 @@ export function addonRules(config: ClusterConfig): string[] {
                 .filter((each) => !known.includes(each))
                 .map(
                     (each) =>
-                        `after: ${each} is not the name of a chart, a manifest or an enabled addon; ${didYouMean(each, known, `use one of ${known.join(", ")}`)}`,
+                        `after: ${each} is not the name of a chart, a manifest or an enabled addon; ${didYouMean(each, known, `use one of ${listInShort(known)}`)}`,
                 ),
-            ...(ordered.includes(name)
-                ? []
-                : [`its "after" list (${after.join(", ")}) leads to a dependency cycle; remove a dependency`]),
             ...Object.keys(values)
                 .filter(
                     (field) =>
@@ -47,7 +45,21 @@ export function addonRules(config: ClusterConfig): string[] {
                 .map((field) => `values: ${field}: dotted names work only with helm --set; use nested maps instead`),
         ].map((problem) => `${key}: ${name}: ${problem}`),
     );
-    return [...new Set(problems), ...secretRules(config, names)];
+    return [...new Set(problems), ...cycleProblems(config), ...secretRules(config, names)];
+}
+
+/** Names the entries that wait for each other, but not those that only wait for one of them. */
+function cycleProblems(config: ClusterConfig): string[] {
+    const { manifests = [], charts = [] } = config;
+    const ordered = orderedEntries(config);
+    const awaited = (entries: readonly AddonEntry[]): readonly AddonEntry[] => {
+        const kept = entries.filter(({ name }) => entries.some(({ after }) => after.includes(name)));
+        return kept.length === entries.length ? kept : awaited(kept);
+    };
+    const cycle = awaited([...manifests, ...charts].filter((entry) => !ordered.includes(entry)));
+    const key = cycle.some((entry) => charts.includes(entry)) ? "charts" : "manifests";
+    const names = listInShort(cycle.map(({ name }) => name));
+    return cycle.length === 0 ? [] : [`${key}: ${names}: "after" forms a dependency cycle; remove a dependency`];
 }
 
 function secretRules({ addonSecrets = {}, manifests = [] }: ClusterConfig, names: readonly string[]): string[] {

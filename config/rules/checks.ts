@@ -17,10 +17,16 @@ export function firstProblem<T>(items: readonly T[], problemOf: (item: T) => str
     return items.map((item) => problemOf(item)).find((problem) => problem !== undefined);
 }
 
+/** Checks all items, and joins their error messages into one. */
+export function allProblems<T>(items: readonly T[], problemOf: (item: T) => string | undefined): string | undefined {
+    const problems = new Set(items.flatMap((item) => problemOf(item) ?? []));
+    return problems.size === 0 ? undefined : [...problems].join("; also");
+}
+
 /** Builds a check for a string or a list of strings. Empty strings always pass, since they mean "use the default". */
 export function eachText(problemOf: (text: string, version: string) => string | undefined): Check {
     return (value, version) =>
-        firstProblem(isList(value) ? value : [value], (text) => {
+        allProblems(isList(value) ? value : [value], (text) => {
             const problem = typeof text === "string" && text !== "" ? problemOf(text, version) : undefined;
             return problem === undefined ? undefined : `: ${quoted(text)} ${problem}`;
         });

@@ -1,4 +1,5 @@
 import { isDnsSubdomain } from "../../base/names";
+import { listInShort } from "../../base/problems";
 import type { ClusterConfig } from "../clusterConfig";
 import type { PlatformTraits } from "../platformTraits";
 import { poolsOf } from "../pools";
@@ -16,14 +17,14 @@ export function customNames(config: ClusterConfig): Record<string, string> {
 /** Checks that the user's node names are valid and unique. */
 export function customNameRules(config: ClusterConfig, platform: PlatformTraits): string[] {
     const names = customNames(config);
+    if (platform.surges && Object.keys(names).length > 0) {
+        return [
+            `nodes: ${listInShort(Object.keys(names))}: name: cannot be used on platform ${config.platform}, which generates node names so that a node and its replacement can coexist; leave it out`,
+        ];
+    }
     const machines = [...nodeMachines(config), ...etcdNames(config), ...platform.machinesInFront(config)];
     return Object.entries(names).flatMap(([machine, name]) => {
         const subject = `nodes: ${machine}: name: ${JSON.stringify(name)}`;
-        if (platform.surges) {
-            return [
-                `${subject} cannot be used on platform ${config.platform}, which generates node names so that a node and its replacement can coexist; leave it out`,
-            ];
-        }
         if (!isDnsSubdomain(name) || name.length > lengthLimit) {
             return [
                 `${subject} is not a valid node name; ` +

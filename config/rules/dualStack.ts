@@ -27,7 +27,7 @@ export function dualStackRules(config: ClusterConfig, platform: PlatformTraits):
         const problem = subnetProblem(config, key, platform);
         return problem === undefined ? [] : [`${key}: ${problem}`];
     });
-    return problems.length > 0 ? problems : pairProblems(config, dual);
+    return problems.length > 0 ? problems : pairProblems(config, dual, platform);
 }
 
 /** The subnets (`podSubnet`, `serviceSubnet`) that overlap the given IPv6 CIDR. Invalid subnets are skipped. */
@@ -83,7 +83,7 @@ function subnetProblem(config: ClusterConfig, key: SubnetKey, platform: Platform
         : undefined;
 }
 
-function pairProblems(config: ClusterConfig, dual: SubnetKey): string[] {
+function pairProblems(config: ClusterConfig, dual: SubnetKey, platform: PlatformTraits): string[] {
     const single = subnetKeys.find((key) => ipv6Part(config[key]) === undefined);
     if (single !== undefined) {
         return [
@@ -91,7 +91,18 @@ function pairProblems(config: ClusterConfig, dual: SubnetKey): string[] {
         ];
     }
     const pods = ipv6Part(config.podSubnet) ?? "";
-    return overlappingIpv6(config, pods).includes("serviceSubnet")
+    // In kubeadm's dual-stack guide, the Services lie within the pod subnet. That works if enough node CIDRs remain,
+    // because the controller manager skips those that contain Services.
+    const nodeCidrs = (key: SubnetKey): number =>
+        Math.ceil(2 ** (ipv6NodeMask(config) - IPv6.parseCIDR(ipv6Part(config[key]) ?? "")[1]));
+    return ipv6SubnetsOverlap(config) &&
+        nodeCidrs("podSubnet") - nodeCidrs("serviceSubnet") < peakNodeCount(config, platform).nodes
         ? [`podSubnet: ${pods} overlaps serviceSubnet ${config.serviceSubnet}; choose subnets that do not overlap`]
         : [];
+}
+
+/** Whether the valid IPv6 parts of the pod and Service subnets overlap. */
+export function ipv6SubnetsOverlap(config: ClusterConfig): boolean {
+    const pods = ipv6Part(config.podSubnet);
+    return pods !== undefined && overlappingIpv6(config, pods).includes("serviceSubnet");
 }

@@ -47,22 +47,23 @@ const etcdMounts = ["/etc/kubernetes/pki/etcd", "/var/lib/etcd"];
  * depends on.
  */
 export function extraArgsRules(config: ClusterConfig): string[] {
-    const problems = extraArgsKeys.flatMap((key) =>
-        Object.entries(config[key]).flatMap(([flag, value]) => {
-            const problem =
-                forbiddenFlagProblem(key, flag, config.kubernetesVersion) ??
-                flagProblem(key, flag, config[key], config.kubernetesVersion) ??
-                flagValueProblem(key, flag, [value].flat()) ??
-                fileProblem(key, flag, value, config) ??
-                kubeletAuthorityProblem(flag, config) ??
-                nodeMaskProblem(flag, config);
-            return problem === undefined ? [] : [`${key}: ${flag}${problem}`];
-        }),
-    );
-    return problems.some((problem) => problem.startsWith("apiServer"))
-        ? problems
-        : [...problems, ...flagCombinationRules(config)];
+    return componentFlagRules.flatMap((rule) => rule(config));
 }
+
+/** The parts of `extraArgsRules`, one for each component. */
+export const componentFlagRules = extraArgsKeys.map((key) => (config: ClusterConfig): string[] => {
+    const problems = Object.entries(config[key]).flatMap(([flag, value]) => {
+        const problem =
+            forbiddenFlagProblem(key, flag, config.kubernetesVersion) ??
+            flagProblem(key, flag, config[key], config.kubernetesVersion) ??
+            flagValueProblem(key, flag, [value].flat()) ??
+            fileProblem(key, flag, value, config) ??
+            kubeletAuthorityProblem(flag, config) ??
+            nodeMaskProblem(flag, config);
+        return problem === undefined ? [] : [`${key}: ${flag}${problem}`];
+    });
+    return key === "apiServerExtraArgs" && problems.length === 0 ? flagCombinationRules(config) : problems;
+});
 
 /** Whether a flag takes a number. `key` selects the component, as in "apiServerExtraArgs". */
 export function takesNumber(key: string, flag: string): boolean {

@@ -2,7 +2,7 @@ import { didYouMean } from "../../base/names";
 import { namesOf, otherVersionProblem, tableOf } from "../tables/upstream";
 import { goBoolean, pairsOf } from "../values/goSyntax";
 import { type Json, quoted } from "../values/readers";
-import { firstProblem } from "./checks";
+import { allProblems, firstProblem } from "./checks";
 
 type Gates = Readonly<Record<string, Json>>;
 
@@ -38,7 +38,7 @@ export function gatesProblem(
     }
     const states = tableOf(table, version);
     const owner = table === "gates" ? `Kubernetes ${version}` : "etcd";
-    const problem = firstProblem(Object.entries(gates), ([name, value]) => {
+    const problem = allProblems(Object.entries(gates), ([name, value]) => {
         if (!states.has(name)) {
             const hint = didYouMean(name, [...states.keys()], "leave it out");
             return `: ${name}${otherVersionProblem(table, name, version) ?? ` is not a feature gate of ${owner}; ${hint}`}`;

@@ -1,6 +1,6 @@
 import { nearest } from "../../base/names";
 import type { ClusterConfig } from "../clusterConfig";
-import { isOverriddenByFlag, kubeletFlagsOf } from "../kubeletFlags";
+import { overriddenFields } from "../kubeletFlags";
 import { autoscalingKubelet } from "../pools";
 import { otherVersionProblem, tableOf } from "../tables/upstream";
 import { typeProblem } from "../values/kinds";
@@ -67,23 +67,36 @@ const kubeProxy: Component = {
     checks: kubeProxyChecks,
 };
 
-/** Validates the cluster-wide and per-pool kubelet settings. Reports invalid fields and conflicts between fields. */
-export function kubeletRules(config: ClusterConfig): string[] {
-    const version = config.kubernetesVersion;
+/** The part of `kubeletRules` that can run even if the pools, flags or patches cannot be read. */
+export function kubeletFieldRules(config: ClusterConfig): string[] {
+    return fieldProblems(config.kubelet, kubelet, config.kubernetesVersion).map((problem) => `kubelet: ${problem}`);
+}
+
+/** Returns a test of whether a kubelet field's value is unknown, because it is invalid or a patch sets it. */
+export function uncertainKubeletFields(config: ClusterConfig): (field: string, layers: readonly Fields[]) => boolean {
     const assignments = patchesOf("kubeletconfiguration", config.patches).flatMap(assignmentsIn);
     const patched = new Set(assignments.map(([field]) => field));
-    const flags = kubeletFlagsOf(config);
+    return (field, layers) => patched.has(field) || isInvalid(field, layers, kubelet, config.kubernetesVersion);
+}
+
+/**
+ * Validates the kubelet fields of the cluster and the pools, alone and combined. Conflicts that involve a flag are left to
+ * `kubeletFlagCombinationRules`.
+ */
+export function kubeletRules(config: ClusterConfig): string[] {
+    const version = config.kubernetesVersion;
+    const [overridden, isUncertain] = [overriddenFields(config), uncertainKubeletFields(config)];
     const combined = (layers: readonly Fields[]): string[] =>
         combinationProblems(
             kubeletCombinations,
             layers,
             version,
-            (field) =>
-                patched.has(field) || isOverriddenByFlag(flags, field) || isInvalid(field, layers, kubelet, version),
+            (field) => overridden.has(field) || isUncertain(field, layers),
         );
     const shared = combined([config.kubelet]);
     return [
-        ...[...fieldProblems(config.kubelet, kubelet, version), ...shared].map((problem) => `kubelet: ${problem}`),
+        ...kubeletFieldRules(config),
+        ...shared.map((problem) => `kubelet: ${problem}`),
         ...Object.entries(config.workerPools).flatMap(([pool, settings]) =>
             [
                 ...fieldProblems(settings.kubelet, kubelet, version),

@@ -1,20 +1,11 @@
 import { didYouMean } from "../../base/names";
 import type { ExtraArgsKey } from "../tables/ownFlags";
 import { otherVersionProblem, tableOf } from "../tables/upstream";
-import { commaSeparated, pairsOf } from "../values/goSyntax";
+import { flagField, separatorOf } from "../values/flagFields";
+import { commaSeparated } from "../values/goSyntax";
 import { parseFlag, typeProblem } from "../values/kinds";
 import { type ExtraArgs, type Json, quoted } from "../values/readers";
-import {
-    among,
-    type Check,
-    type Checks,
-    firstProblem,
-    forAll,
-    knownIn,
-    previousMinor,
-    range,
-    textThat,
-} from "./checks";
+import { allProblems, among, type Check, type Checks, forAll, knownIn, previousMinor, range, textThat } from "./checks";
 import { gateFlagProblem } from "./featureGates";
 import { nodeLabelsProblem } from "./kubeletLabels";
 import { kubeletChecks } from "./kubeletValues";
@@ -67,12 +58,7 @@ const checks: Readonly<Record<FlagKey, Checks>> = {
     kubeletExtraArgs: {
         ...common,
         "cloud-provider": among("external"),
-        "eviction-hard": asKubeletMap("evictionHard", "<"),
-        "eviction-soft": asKubeletMap("evictionSoft", "<"),
-        "kube-reserved": asKubeletMap("kubeReserved", "="),
-        "max-pods": range(0),
         "node-labels": nodeLabelsProblem,
-        "system-reserved": asKubeletMap("systemReserved", "="),
     },
 };
 
@@ -89,7 +75,7 @@ export function flagProblem(key: FlagKey, flag: string, flags: ExtraArgs, versio
     if (values.length === 0) {
         return " has an empty list; give a value, or leave it out";
     }
-    const problem = firstProblem(values, (text) => {
+    const problem = allProblems(values, (text) => {
         const value = parseFlag(kind, text);
         // Reject control characters: a line break would inject a setting into the systemd unit of external etcd.
         return /\p{Cc}/u.test(text)
@@ -97,7 +83,7 @@ export function flagProblem(key: FlagKey, flag: string, flags: ExtraArgs, versio
             : (typeProblem(kind, value, text) ?? checks[key][flag]?.(value, version));
     });
     if (problem !== undefined || flag !== "feature-gates") {
-        return problem;
+        return problem ?? (key === "kubeletExtraArgs" ? fieldProblem(flag, values, version) : undefined);
     }
     // Strip the "kube:" prefix from gates written as "kube:Name=true". Kubernetes accepts the prefix only if every gate
     // in the flag has it.
@@ -127,8 +113,16 @@ function eachPart(check: Check, ignored = /^$/): Check {
         );
 }
 
-function asKubeletMap(field: string, separator: string): Check {
-    return (value, version) => kubeletChecks[field]?.(Object.fromEntries(pairsOf(texts(value), separator)), version);
+/** Gives a kubelet flag the checks of the field that it overrides. */
+function fieldProblem(flag: string, values: readonly string[], version: string): string | undefined {
+    const { field = "", kind, value = null } = flagField(flag, values, version) ?? {};
+    const separator = separatorOf(flag);
+    const pairs = kind === "textMap" ? commaSeparated(values) : [];
+    if (pairs.some((pair) => !pair.includes(separator))) {
+        const meant = pairs.map((pair) => (/[<>=:]/.test(pair) ? pair : `${pair}=VALUE`).replace(/[<>=:]+/, separator));
+        return `: ${quoted(pairs.join())} lacks "${separator}" between a name and its value; write ${quoted(meant.join())}`;
+    }
+    return kubeletChecks[field]?.(value, version);
 }
 
 function texts(value: Json): string[] {

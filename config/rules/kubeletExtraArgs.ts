@@ -9,24 +9,29 @@ type Managed = readonly [reason: string, ...accepted: (string | boolean | undefi
 
 /** Validates `kubeletExtraArgs` of the cluster, of each pool and of each node. */
 export function kubeletExtraArgsRules(config: ClusterConfig): string[] {
-    return [
-        ...problems("", config.kubeletExtraArgs, config),
-        ...Object.entries(config.workerPools).flatMap(([pool, { kubeletExtraArgs }]) =>
+    return kubeletFlagRules.flatMap((rule) => rule(config));
+}
+
+/** The parts of `kubeletExtraArgsRules`, one for each config key. */
+export const kubeletFlagRules: readonly ((config: ClusterConfig) => string[])[] = [
+    (config) => problems("", config.kubeletExtraArgs, config),
+    (config) =>
+        Object.entries(config.workerPools).flatMap(([pool, { kubeletExtraArgs }]) =>
             problems(`workerPools: ${pool}: `, kubeletExtraArgs, config),
         ),
-        ...Object.entries(config.nodes).flatMap(([node, { kubeletExtraArgs }]) =>
+    (config) =>
+        Object.entries(config.nodes).flatMap(([node, { kubeletExtraArgs }]) =>
             problems(`nodes: ${node}: `, kubeletExtraArgs, config, node),
         ),
-    ];
-}
+];
 
 function problems(path: string, flags: ExtraArgs | undefined, config: ClusterConfig, node?: string): string[] {
     return Object.entries(flags ?? {}).flatMap(([flag, value]) => {
         const values = [value].flat();
-        const managed = new Map(Object.entries({ ...clusterFlags(config), ...machineFlags(config, node) }));
+        const managed = machineFlag(flag, config, node) ?? new Map(Object.entries(clusterFlags(config))).get(flag);
         const problem =
             splittingProblem(values) ??
-            managedProblem(managed.get(flag), values) ??
+            managedProblem(managed, values) ??
             flagProblem("kubeletExtraArgs", flag, { [flag]: value }, config.kubernetesVersion);
         return problem === undefined ? [] : [`${path}kubeletExtraArgs: ${flag}${problem}`];
     });
@@ -93,25 +98,29 @@ function clusterFlags({ dnsDomain, allowCgroupV1 }: ClusterConfig): Record<strin
 }
 
 /**
- * Restrictions on machine-specific kubelet flags, such as `node-ip`. `node` is undefined when validating the flags of a
+ * The restriction on a machine-specific flag, such as `node-ip`. `node` is undefined when validating the flags of a
  * pool or of the whole cluster.
  */
-function machineFlags({ platform, hosts, nodes, awsAddons }: ClusterConfig, node?: string): Record<string, Managed> {
+function machineFlag(flag: string, config: ClusterConfig, node?: string): Managed | undefined {
     const byAws: Managed = ["conflicts with the value that is set automatically on AWS; leave the flag out"];
     const shared: Managed = ["would give several nodes the same provider ID; set it in nodes.NODE.kubeletExtraArgs"];
-    return {
-        "hostname-override": controlledBy(
-            "the config key nodes.NODE.name",
-            platform === "aws" ? undefined : (nodes[node ?? ""]?.name ?? node),
-        ),
-        "node-ip": [
-            "would override the node IP, which is always the machine's address; leave the flag out",
-            hosts[node ?? ""]?.address,
-        ],
-        ...(node === undefined ? { "provider-id": shared } : {}),
-        ...(platform === "aws" ? { "provider-id": byAws } : {}),
-        ...(awsAddons.includes("ecr")
-            ? { "image-credential-provider-bin-dir": byAws, "image-credential-provider-config": byAws }
-            : {}),
-    };
+    switch (flag) {
+        case "hostname-override":
+            return controlledBy(
+                "the config key nodes.NODE.name",
+                config.platform === "aws" ? undefined : (config.nodes[node ?? ""]?.name ?? node),
+            );
+        case "node-ip":
+            return [
+                "would override the node IP, which is always the machine's address; leave the flag out",
+                config.hosts[node ?? ""]?.address,
+            ];
+        case "provider-id":
+            return config.platform === "aws" ? byAws : node === undefined ? shared : undefined;
+        case "image-credential-provider-bin-dir":
+        case "image-credential-provider-config":
+            return config.awsAddons.includes("ecr") ? byAws : undefined;
+        default:
+            return undefined;
+    }
 }

@@ -1,17 +1,7 @@
 import { posix } from "node:path";
 import { goFloat, quantityOf, secondsOf } from "../values/goSyntax";
 import { isMap, type Json, quoted } from "../values/readers";
-import {
-    among,
-    type Check,
-    type Checks,
-    firstProblem,
-    forAll,
-    knownIn,
-    previousMinor,
-    range,
-    textThat,
-} from "./checks";
+import { allProblems, among, type Check, type Checks, forAll, knownIn, previousMinor, range, textThat } from "./checks";
 
 const quantity = "is not a quantity of 0 or more; for example 500m, 500Mi or 1G";
 const threshold = "is neither a positive quantity nor a percentage; for example 500Mi or 10%";
@@ -111,7 +101,7 @@ function numberThat(isValid: (value: number) => boolean, problem: string): Check
 /** Builds a check for a map of strings: `checkName` validates each key, and `isValid` validates each value. */
 function entries(checkName: Check, isValid: (text: string) => boolean, problem: string): Check {
     return (map, version) =>
-        firstProblem(
+        allProblems(
             Object.entries(isMap(map) ? map : {}),
             ([name, value]) =>
                 checkName(name, version) ??

@@ -8,21 +8,20 @@ const effects = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 const controlPlaneLabel = "node-role.kubernetes.io/control-plane";
 
 /** Validates the labels and taints of all pools and individual nodes. */
-export function labelAndTaintRules(config: ClusterConfig): string[] {
-    return [
-        ...labelProblems("controlPlaneLabels", config.controlPlaneLabels),
-        ...labelProblems("workerLabels", config.workerLabels),
-        ...workerRoleProblems("workerLabels", config.workerLabels),
-        ...taintProblems("controlPlaneTaints", config.controlPlaneTaints),
-        ...taintProblems("workerTaints", config.workerTaints),
-        ...Object.entries(config.workerPools).flatMap(([name, { labels, taints }]) => [
+export const labelAndTaintRules: readonly ((config: ClusterConfig) => string[])[] = [
+    (config) => labelProblems("controlPlaneLabels", config.controlPlaneLabels),
+    (config) => labelProblems("workerLabels", config.workerLabels),
+    (config) => workerRoleProblems("workerLabels", config.workerLabels),
+    (config) => taintProblems("controlPlaneTaints", config.controlPlaneTaints),
+    (config) => taintProblems("workerTaints", config.workerTaints),
+    (config) =>
+        Object.entries(config.workerPools).flatMap(([name, { labels, taints }]) => [
             ...labelProblems(`workerPools: ${name}`, labels),
             ...workerRoleProblems(`workerPools: ${name}`, labels),
             ...taintProblems(`workerPools: ${name}`, taints),
         ]),
-        ...Object.keys(config.nodes).flatMap((name) => nodeProblems(config, name)),
-    ];
-}
+    (config) => Object.keys(config.nodes).flatMap((name) => nodeProblems(config, name)),
+];
 
 function nodeProblems(config: ClusterConfig, name: string): string[] {
     if (!numberedNodes(config).includes(name)) {
@@ -30,17 +29,18 @@ function nodeProblems(config: ClusterConfig, name: string): string[] {
     }
     const { labels = {}, taints = [] } = config.nodes[name] ?? {};
     const own = taintProblems(`nodes: ${name}`, taints);
+    const ofPool = taintProblems("", poolOf(config, name)?.taints ?? []);
     return [
         ...labelProblems(`nodes: ${name}`, labels),
         ...(poolOf(config, name)?.role === "worker" ? workerRoleProblems(`nodes: ${name}`, labels) : []),
         ...own,
-        ...(own.length === 0 ? duplicates(`nodes: ${name}`, nodeSettings(config, name).taints) : []),
+        ...(own.length + ofPool.length === 0 ? duplicates(`nodes: ${name}`, nodeSettings(config, name).taints) : []),
     ];
 }
 
 /** Summarizes the cluster's node names as ranges, such as "worker-1 to worker-3". */
 export function nodeRanges(config: ClusterConfig): string {
-    return poolsOf({ ...config, withoutNodes: [] })
+    return poolsOf(config, [])
         .map(({ nodes }) => nameRange(nodes))
         .filter((span) => span !== "")
         .join(" and ");

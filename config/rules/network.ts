@@ -114,32 +114,33 @@ export function policyRules({ cni, networkPolicies }: ClusterConfig): string[] {
         : [];
 }
 
+function podRules(config: ClusterConfig): string[] {
+    return [
+        ...podLimitProblems("kubelet: maxPods", config.kubelet["maxPods"], config),
+        ...Object.entries(config.workerPools).flatMap(([pool, { kubelet }]) =>
+            podLimitProblems(`workerPools: ${pool}: kubelet: maxPods`, kubelet["maxPods"], config),
+        ),
+    ];
+}
+
 /**
  * Checks that `maxPods` fits into a node's pod CIDR. Skipped with `cni: none`, because the user's CNI may allocate
  * addresses differently.
  */
-function podRules(config: ClusterConfig): string[] {
+export function podLimitProblems(path: string, maxPods: Json | undefined, config: ClusterConfig): string[] {
+    if (typeof maxPods !== "number" || config.cni === "none") {
+        return [];
+    }
     const mask = nodeMask(config);
     // The highest allowed `maxPods`. For a /24, that is 255: 256 addresses, minus 3 reserved ones, plus 2 pods that use
     // the host network (kube-proxy and flannel).
     const limit = 2 ** (32 - mask) - 1;
-    const kubelets: [string, Readonly<Record<string, Json>>][] = [
-        ["kubelet", config.kubelet],
-        ...Object.entries(config.workerPools).map(([pool, { kubelet }]): [string, typeof kubelet] => [
-            `workerPools: ${pool}: kubelet`,
-            kubelet,
-        ]),
-    ];
-    return config.cni === "none"
-        ? []
-        : kubelets.flatMap(([key, { maxPods }]) =>
-              typeof maxPods === "number" && maxPods > limit
-                  ? [
-                        `${key}: maxPods: ${maxPods} exceeds the IP capacity of each node's /${mask} pod CIDR; ` +
-                            `use up to ${limit}, or a lower ${nodeMaskFlag(config)} in controllerManagerExtraArgs (existing nodes keep their current pod CIDR)`,
-                    ]
-                  : [],
-          );
+    return maxPods > limit
+        ? [
+              `${path}: ${maxPods} exceeds the IP capacity of each node's /${mask} pod CIDR; ` +
+                  `use up to ${limit}, or a lower ${nodeMaskFlag(config)} in controllerManagerExtraArgs (existing nodes keep their current pod CIDR)`,
+          ]
+        : [];
 }
 
 function endpointInSubnetProblems(config: ClusterConfig): string[] {

@@ -1,14 +1,14 @@
 import type { PinnedFile } from "../../base/addonSoftware";
 import { isDnsLabel, maskCredentials } from "../../base/names";
 import { imageName } from "./imageName";
+import { type FieldsOf, objectOf, refine } from "./objects";
 import {
     anyMap,
     isMap,
     type Json,
     listOf,
-    mapWith,
-    optionalField,
     quoted,
+    readEach,
     type Reader,
     readItem,
     text,
@@ -16,6 +16,8 @@ import {
     trueOrFalse,
     url,
     wholeNumber,
+    withExample,
+    withShape,
     word,
 } from "./readers";
 
@@ -39,58 +41,75 @@ export interface AddonEntry {
 const defaultTimeoutSeconds = 600;
 /** Helm's limit for the name of a release. */
 const longestName = 53;
-const commonFields = [
-    "name",
-    "url",
-    "sha256",
-    "file",
-    "namespace",
-    "after",
-    "images",
-    "wait",
-    "timeoutSeconds",
-    "forceConflicts",
-];
 
-export const charts = entries("chart", [...commonFields, "values"]);
-export const manifests = entries("manifest", [...commonFields, "yaml"]);
+type Kind = "chart" | "manifest";
 
-function entries(kind: "chart" | "manifest", known: readonly string[]): Reader<readonly AddonEntry[]> {
-    return listOf((value) => {
-        const given = isMap(value) ? (value["name"] ?? undefined) : undefined;
-        if (given === undefined) {
-            throw new Error(`an entry has no name; add one, as in {name: flux, url: "https://…", sha256: …}`);
-        }
-        const name = readItem("name", given, (each) => label(each, longestName));
-        return readItem(name, value, (each) => entry(name, kind, mapWith(`a ${kind} has`, known, each)));
-    });
-}
+export const charts = entries(
+    "chart",
+    objectOf("a chart has", { ...commonFields("chart"), values: withExample(anyMap, "{replicaCount: 2}") }),
+);
+export const manifests = entries(
+    "manifest",
+    objectOf("a manifest has", { ...commonFields("manifest"), yaml: withExample(text, '"yaml: |" above the lines') }),
+);
 
-function entry(name: string, kind: "chart" | "manifest", fields: Readonly<Record<string, Json>>): AddonEntry {
-    const timeoutSeconds = optionalField(fields, "timeoutSeconds", wholeNumber) ?? defaultTimeoutSeconds;
-    if (timeoutSeconds === 0) {
-        throw new Error("timeoutSeconds: 0 is too short; use 1 or more, or wait: false");
-    }
+type Fields = FieldsOf<ReturnType<typeof commonFields> & { values: typeof anyMap; yaml: typeof text }>;
+
+function commonFields(kind: Kind) {
     return {
-        name,
-        source: sourceOf(kind, fields),
-        namespace: optionalField(fields, "namespace", (each) => label(each, 63)) ?? "default",
-        values: optionalField(fields, "values", anyMap) ?? {},
-        after: optionalField(fields, "after", textList) ?? [],
-        images: optionalField(fields, "images", (each) => textList(each).map(imageName)) ?? [],
-        wait: optionalField(fields, "wait", trueOrFalse) ?? true,
-        timeoutSeconds,
-        forceConflicts: optionalField(fields, "forceConflicts", trueOrFalse) ?? false,
+        name: (value: Json) => label(value, longestName),
+        url: (value: Json) => downloadPath(value, kind),
+        sha256: checksum,
+        file: word,
+        namespace: (value: Json) => label(value, 63),
+        after: withExample(textList, "[cert-manager]"),
+        images: withExample((value) => readEach(textList(value), imageName), "[ghcr.io/example/app:v1.2.3]"),
+        wait: trueOrFalse,
+        timeoutSeconds: timeout,
+        forceConflicts: trueOrFalse,
     };
 }
 
-function sourceOf(kind: "chart" | "manifest", fields: Readonly<Record<string, Json>>): EntrySource {
+function entries(kind: Kind, readFields: Reader<Fields>): Reader<readonly AddonEntry[]> {
+    const read = refine(readFields, (fields) => entry(kind, fields));
+    return listOf(
+        withShape(read.shape, (value) => {
+            const name = isMap(value) ? (value["name"] ?? undefined) : undefined;
+            if (name === undefined) {
+                throw new Error(`an entry has no name; add one, as in {name: flux, url: "https://…", sha256: …}`);
+            }
+            return readItem(typeof name === "string" && isDnsLabel(name) ? name : quoted(name), value, read);
+        }),
+    );
+}
+
+function entry(kind: Kind, fields: Fields): AddonEntry {
+    return {
+        name: fields.name ?? "",
+        source: sourceOf(kind, fields),
+        namespace: fields.namespace ?? "default",
+        values: fields.values ?? {},
+        after: fields.after ?? [],
+        images: fields.images ?? [],
+        wait: fields.wait ?? true,
+        timeoutSeconds: fields.timeoutSeconds ?? defaultTimeoutSeconds,
+        forceConflicts: fields.forceConflicts ?? false,
+    };
+}
+
+function timeout(value: Json): number {
+    if (wholeNumber(value) === 0) {
+        throw new Error("0 is too short; use 1 or more, or wait: false");
+    }
+    return wholeNumber(value);
+}
+
+function sourceOf(kind: Kind, fields: Fields): EntrySource {
     const choices = kind === "chart" ? ["url", "file"] : ["url", "file", "yaml"];
     if (choices.filter((field) => field in fields).length !== 1) {
         throw new Error(`set exactly one of ${choices.join(", ")}`);
     }
-    const path = optionalField(fields, "url", (each) => downloadPath(each, kind));
-    const sha256 = optionalField(fields, "sha256", checksum);
+    const { url: path, sha256, file, yaml = "" } = fields;
     if (path !== undefined) {
         if (sha256 === undefined) {
             throw new Error(`sha256 is missing; get it with: curl -fsSL https://${path} | shasum -a 256`);
@@ -100,12 +119,11 @@ function sourceOf(kind: "chart" | "manifest", fields: Readonly<Record<string, Js
     if (sha256 !== undefined) {
         throw new Error("sha256 can only be used together with url; remove sha256");
     }
-    const file = optionalField(fields, "file", word);
-    return file === undefined ? { yaml: optionalField(fields, "yaml", text) ?? "" } : { file };
+    return file === undefined ? { yaml } : { file };
 }
 
 /** Validates a download URL, and returns it as HOST/PATH. A download mirror stores the file under that path. */
-function downloadPath(value: Json, kind: "chart" | "manifest"): string {
+function downloadPath(value: Json, kind: Kind): string {
     const given = url(value);
     const shown = quoted(maskCredentials(given).replace(/\?.*/, "?…"));
     if (given.startsWith("oci://")) {

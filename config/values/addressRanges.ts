@@ -1,10 +1,10 @@
 import { IPv4 } from "ipaddr.js";
 import { parseSubnet, size } from "../../base/subnet";
-import { type Json, quoted, textList } from "./readers";
+import { type Json, quoted, readEach, textList } from "./readers";
 
 /** Parses addresses, CIDRs and FIRST-LAST ranges into the forms that MetalLB accepts. */
 export function addressRanges(value: Json): readonly string[] {
-    return textList(value).map((given) => {
+    return readEach(textList(value), (given) => {
         const ends = given.split(/\s*[-–]\s*/);
         if (IPv4.isValidCIDRFourPartDecimal(given)) {
             const network = `${IPv4.networkAddressFromCIDR(given).toString()}/${parseSubnet(given).prefix}`;

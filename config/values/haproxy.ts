@@ -1,4 +1,5 @@
-import { mapWith, type Reader, textMap } from "./readers";
+import { objectOf } from "./objects";
+import { type Reader, text } from "./readers";
 
 const places = ["global", "defaults", "frontend", "backend", "sections"] as const;
 
@@ -9,4 +10,7 @@ const places = ["global", "defaults", "frontend", "backend", "sections"] as cons
 export type HaproxySettings = Readonly<Partial<Record<(typeof places)[number], string>>>;
 
 /** Parses a map whose keys are haproxy.cfg sections and whose values are the lines to add. */
-export const haproxy: Reader<HaproxySettings> = (value) => textMap(mapWith("the valid sections are", places, value));
+export const haproxy: Reader<HaproxySettings> = objectOf(
+    "the valid sections are",
+    Object.fromEntries(places.map((place) => [place, text] as const)),
+);

@@ -1,7 +1,7 @@
 import { unescape } from "node:querystring";
 import { IPv4, IPv6 } from "ipaddr.js";
 import { isHost } from "../../base/names";
-import { host, type Reader, textList } from "./readers";
+import { host, readEach, type Reader, textList } from "./readers";
 
 /**
  * Normalizes a proxy URL so that all tools parse it alike: explicit scheme and port, percent-encoded credentials.
@@ -23,9 +23,10 @@ export const httpProxy: Reader<string> = (value) => {
 
 /** Parses NO_PROXY entries into the format that curl, apt and containerd all understand. */
 export const noProxy: Reader<readonly string[]> = (value) =>
-    textList(value)
-        .filter((entry) => entry !== "")
-        .map(exception);
+    readEach(
+        textList(value).filter((entry) => entry !== ""),
+        exception,
+    );
 
 function exception(given: string): string {
     const entry = host(given).replace(/^\*?\.|(?<=^[^:]+):\d+$/g, "");

@@ -1,4 +1,5 @@
-import { anyMap, type Json, mapOf, mapWith, optionalField, quoted, type Reader, textList, word } from "./readers";
+import { objectOf } from "./objects";
+import { anyMap, type Json, mapOf, quoted, readAll, readEach, type Reader, textList, withShape, word } from "./readers";
 
 /** An entry of the config key `kubeconfigs`. */
 export interface NamedKubeconfig {
@@ -18,26 +19,39 @@ const defaultDays = 365;
 /** The maximum lifetime of a kubeconfig's certificate. It equals the lifetime of the CAs that this program creates. */
 const mostDays = 3650;
 
-export const kubeconfigs: Reader<Readonly<Record<string, NamedKubeconfig>>> = (value) => {
-    const entries = mapOf(entry)(value);
-    const invalid = Object.keys(entries).find((name) => !dnsLabel.test(name) || name.length > longestName);
-    if (invalid !== undefined) {
-        throw new Error(`${quoted(invalid)} is not a valid name; use up to ${longestName} ${dnsLabelRule}`);
-    }
-    return entries;
-};
+const fields = objectOf(
+    "a kubeconfig has",
+    { role: roleName, namespaces: namespaceList, days: lifetime },
+    { role: "name a ClusterRole, such as view, edit, admin or cluster-admin" },
+);
 
-function entry(value: Json): NamedKubeconfig {
-    const fields = mapWith("a kubeconfig has", ["role", "namespaces", "days"], value);
-    const role = optionalField(fields, "role", roleName);
-    if (role === undefined) {
-        throw new Error("role is missing; name a ClusterRole, such as view, edit, admin or cluster-admin");
+const entries = mapOf(
+    withShape(fields.shape, (value): NamedKubeconfig => {
+        // A blank `namespaces:` in YAML must not count as omitted, which would grant cluster-wide access.
+        const given = anyMap(value);
+        const {
+            role,
+            namespaces,
+            days = defaultDays,
+        } = fields(given["namespaces"] === null ? { ...given, namespaces: [] } : given);
+        return { role, ...(namespaces === undefined ? {} : { namespaces }), days };
+    }),
+);
+
+export const kubeconfigs: Reader<Readonly<Record<string, NamedKubeconfig>>> = withShape(entries.shape, (value) => {
+    const names = Object.keys(anyMap(value));
+    const [result] = readAll(
+        () => entries(value),
+        () => readEach(names, kubeconfigName),
+    );
+    return result;
+});
+
+function kubeconfigName(name: string): string {
+    if (!dnsLabel.test(name) || name.length > longestName) {
+        throw new Error(`${quoted(name)} is not a valid name; use up to ${longestName} ${dnsLabelRule}`);
     }
-    // Read from `value`, because `fields` drops nulls. A blank `namespaces:` in YAML would otherwise count as omitted,
-    // and grant cluster-wide access.
-    const namespaces = optionalField(anyMap(value), "namespaces", namespaceList);
-    const days = optionalField(fields, "days", lifetime) ?? defaultDays;
-    return { role, ...(namespaces === undefined ? {} : { namespaces }), days };
+    return name;
 }
 
 function roleName(value: Json): string {
@@ -49,15 +63,16 @@ function roleName(value: Json): string {
 }
 
 function namespaceList(value: Json): readonly string[] {
-    const names = value === null || value === "" ? [] : textList(value);
+    const names = value === "" ? [] : textList(value);
     if (names.length === 0) {
         throw new Error("the list is empty; name a namespace, or remove the field to grant the role cluster-wide");
     }
-    const invalid = names.find((name) => !dnsLabel.test(name));
-    if (invalid !== undefined) {
-        throw new Error(`${quoted(invalid)} is not a valid namespace; use up to 63 ${dnsLabelRule}`);
-    }
-    return [...new Set(names)];
+    return readEach([...new Set(names)], (name) => {
+        if (!dnsLabel.test(name)) {
+            throw new Error(`${quoted(name)} is not a valid namespace; use up to 63 ${dnsLabelRule}`);
+        }
+        return name;
+    });
 }
 
 function lifetime(value: Json): number {

@@ -1,3 +1,4 @@
+import { objectOf } from "./objects";
 import {
     type ExtraArgs,
     extraArgs,
@@ -5,10 +6,9 @@ import {
     labelMap,
     type Labels,
     mapOf,
-    mapWith,
     type Reader,
-    readItem,
     taintList,
+    withExample,
 } from "./readers";
 
 /** One entry of the config key `nodes`: the settings of a single node. */
@@ -21,14 +21,14 @@ export interface NodeSettings {
     readonly kubeletExtraArgs?: ExtraArgs;
 }
 
+/** The fields that a node and a pool have in common. */
+export const nodeFields = {
+    labels: withExample(labelMap, "{disk: ssd}"),
+    taints: withExample(taintList, "[example.com/gpu=true:NoSchedule]"),
+    kubeletExtraArgs: withExample(extraArgs, "{max-pods: 200}"),
+};
+
 /** Parses the config key `nodes`, which maps machine names to their settings. */
-export const nodeSettingsMap: Reader<Readonly<Record<string, NodeSettings>>> = mapOf((value) => {
-    const fields = ["name", "labels", "taints", "kubeletExtraArgs"];
-    const { name, labels, taints, kubeletExtraArgs: flags } = mapWith("a node has", fields, value);
-    return {
-        ...(name === undefined ? {} : { name: readItem("name", name, host) }),
-        ...(labels === undefined ? {} : { labels: labelMap(labels) }),
-        ...(taints === undefined ? {} : { taints: taintList(taints) }),
-        ...(flags === undefined ? {} : { kubeletExtraArgs: readItem("kubeletExtraArgs", flags, extraArgs) }),
-    };
-});
+export const nodeSettingsMap: Reader<Readonly<Record<string, NodeSettings>>> = mapOf(
+    objectOf("a node has", { name: host, ...nodeFields }),
+);

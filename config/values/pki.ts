@@ -1,6 +1,6 @@
 /* Errors in this file never quote their input, which contains private keys. */
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
-import { anyMap, isList, type Json, optionalField, type Reader } from "./readers";
+import { anyMap, isList, type Json, mapWith, optionalField, readAll, type Reader } from "./readers";
 import { certificates } from "./registryCas";
 
 export interface GivenAuthority {
@@ -24,14 +24,16 @@ const curves = ["prime256v1", "secp384r1", "secp521r1"];
 /** Parses the config key `pki`. */
 export const givenPki: Reader<GivenPki> = (value) => {
     const map = fieldsOf(value);
-    const pki = {
-        ca: optionalField(map, "ca", authority),
-        frontProxyCa: optionalField(map, "frontProxyCa", authority),
-        etcdCa: optionalField(map, "etcdCa", authority),
-        serviceAccountKey: optionalField(map, "serviceAccountKey", (pem) => pemOf(privateKey(pem))),
-        encryptionKeys: optionalField(map, "encryptionKeys", encryptionKeys),
-    };
-    const caKeys = [pki.ca, pki.frontProxyCa, pki.etcdCa].flatMap((ca) => ca?.keyPem ?? []);
+    const [, ca, frontProxyCa, etcdCa, serviceAccountKey, keys] = readAll(
+        () => mapWith("the fields are", fields, map),
+        () => optionalField(map, "ca", authority),
+        () => optionalField(map, "frontProxyCa", authority),
+        () => optionalField(map, "etcdCa", authority),
+        () => optionalField(map, "serviceAccountKey", (pem) => pemOf(privateKey(pem))),
+        () => optionalField(map, "encryptionKeys", encryptionKeys),
+    );
+    const pki = { ca, frontProxyCa, etcdCa, serviceAccountKey, encryptionKeys: keys };
+    const caKeys = [ca, frontProxyCa, etcdCa].flatMap((each) => each?.keyPem ?? []);
     if (new Set(caKeys).size < caKeys.length) {
         throw new Error("two CAs have the same key, so each would accept the other's clients; use separate CAs");
     }
@@ -39,19 +41,13 @@ export const givenPki: Reader<GivenPki> = (value) => {
 };
 
 function fieldsOf(value: Json): Readonly<Record<string, Json>> {
-    let map;
     try {
-        map = anyMap(value);
+        return anyMap(value);
     } catch {
         throw new Error(
             "the value is not a map; set each field separately, for example: cat ca.crt ca.key | npm run pulumi -- config set --secret --path pki.ca",
         );
     }
-    const unknown = Object.keys(map).find((field) => !fields.includes(field));
-    if (unknown !== undefined) {
-        throw new Error(`${JSON.stringify(unknown)} is not known; the fields are ${fields.join(", ")}`);
-    }
-    return map;
 }
 
 /**

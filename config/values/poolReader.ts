@@ -1,17 +1,15 @@
+import { nodeFields } from "./nodeSettings";
+import { objectOf, refine } from "./objects";
 import {
     anyMap,
     type ExtraArgs,
-    extraArgs,
     type Json,
-    labelMap,
     type Labels,
     mapOf,
-    mapWith,
     type Reader,
-    readItem,
-    taintList,
     text,
     wholeNumber,
+    withExample,
 } from "./readers";
 
 /** The minimum and maximum number of instances in a pool. */
@@ -45,24 +43,29 @@ export interface WorkerPool {
     readonly maxUnavailable: string;
 }
 
-const readers: { readonly [Key in keyof WorkerPool]-?: Reader<NonNullable<WorkerPool[Key]>> } = {
+const limitsHint = "for example {min: 2, max: 20}";
+const limits = objectOf("the fields are", { min: wholeNumber, max: wholeNumber }, { min: limitsHint, max: limitsHint });
+
+const fields = objectOf("a pool has", {
     count: wholeNumber,
-    autoscaling: (value) => limits(value),
-    labels: labelMap,
-    taints: taintList,
-    kubelet: anyMap,
-    kubeletExtraArgs: extraArgs,
-    containerd: text,
+    autoscaling: withExample(
+        refine(limits, ({ min, max }) => ({ min, max })),
+        "{min: 2, max: 20}",
+    ),
+    labels: nodeFields.labels,
+    taints: nodeFields.taints,
+    kubelet: withExample(anyMap, "{maxPods: 50}"),
+    kubeletExtraArgs: nodeFields.kubeletExtraArgs,
+    containerd: withExample(text, '"oom_score = -500"'),
     cpus: wholeNumber,
     memory: text,
     maxUnavailable: text,
-};
+});
 
 /** Parses `workerPools` and applies the defaults of each pool. */
-export const workerPoolMap: Reader<Readonly<Record<string, WorkerPool>>> = mapOf((value) => {
-    const given: Partial<WorkerPool> = Object.fromEntries(
-        Object.entries(mapWith("a pool has", Object.keys(readers), value)).map(readField),
-    );
+export const workerPoolMap: Reader<Readonly<Record<string, WorkerPool>>> = mapOf(refine(fields, withDefaults));
+
+function withDefaults(given: Partial<WorkerPool>): WorkerPool {
     if (given.count === undefined && given.autoscaling === undefined) {
         throw new Error("count is missing; set it to the number of nodes in the pool");
     }
@@ -78,20 +81,4 @@ export const workerPoolMap: Reader<Readonly<Record<string, WorkerPool>>> = mapOf
         ...given,
         count: given.count ?? 0,
     };
-});
-
-function limits(value: Json): Autoscaling {
-    const { min, max, ...others } = anyMap(value);
-    if (min === undefined || max === undefined || Object.keys(others).length > 0) {
-        throw new Error(
-            `${JSON.stringify(value)} must have exactly the fields min and max; for example {min: 2, max: 20}`,
-        );
-    }
-    return { min: wholeNumber(min), max: wholeNumber(max) };
-}
-
-function readField([field, value]: [string, Json]): [string, unknown] {
-    // The cast is safe: `mapWith` has already rejected unknown fields.
-    const read: Reader<unknown> = readers[field as keyof WorkerPool];
-    return [field, readItem(field, value, read)];
 }

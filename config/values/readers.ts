@@ -9,7 +9,29 @@ export type ExtraArgs = Readonly<Record<string, string | readonly string[]>>;
 export type Labels = Readonly<Record<string, string>>;
 
 /** Parses a raw config value into a typed value, or throws an error that explains why it is invalid. */
-export type Reader<T> = (value: Json) => T;
+export type Reader<T> = ((value: Json) => T) & { readonly shape?: Shape | undefined };
+
+/** What a reader accepts, for stack.schema.json: an enum, a list, a map, or a map with known fields. */
+export type Shape =
+    | { readonly words: readonly string[] }
+    | { readonly items: Reader<unknown> }
+    | { readonly values: Reader<unknown> }
+    | { readonly fields: Readonly<Record<string, Reader<unknown>>> };
+
+export function withShape<T>(shape: Shape | undefined, read: (value: Json) => T): Reader<T> {
+    return Object.assign(read, { shape });
+}
+
+/** Adds an example to the errors about a value of the wrong form, unless an inner reader has added its own. */
+export function withExample<T>(read: Reader<T>, example: string): Reader<T> {
+    return withShape(read.shape, (value) =>
+        rewordErrors(
+            () => read(value),
+            (problem) =>
+                / is not (a map|a list|text)$/.test(problem) ? `${problem}; for example ${example}` : problem,
+        ),
+    );
+}
 
 /** Converts a string, number or boolean to a string. Rejects lists, maps and null. */
 export function text(value: Json): string {
@@ -64,26 +86,26 @@ export function oneOf<const T extends string>(
     words: readonly T[],
     refused: Readonly<Record<string, string>> = {},
 ): Reader<T> {
-    return (value) => {
+    return withShape({ words }, (value) => {
         const given = word(value).toLowerCase();
         const found = words.find((each) => each.toLowerCase() === given);
         if (found === undefined) {
-            const reason = refused[given] ?? `is not known; use ${words.join(" or ")}`;
+            const reason = new Map(Object.entries(refused)).get(given) ?? `is not known; use ${words.join(" or ")}`;
             throw new Error(`${show(value)} ${reason}`);
         }
         return found;
-    };
+    });
 }
 
 /** Parses a list, using `read` for each item. */
 export function listOf<T>(read: Reader<T>): Reader<readonly T[]> {
-    return (value) => {
+    return withShape({ items: read }, (value) => {
         const list = parsed(value);
         if (!isList(list)) {
-            throw new Error(`${show(value)} is not a list; use the form [a, b]`);
+            throw new Error(`${show(value)} is not a list`);
         }
-        return list.map(read);
-    };
+        return readEach(list, read);
+    });
 }
 
 /** Parses a list of strings, or one comma-separated string. */
@@ -158,8 +180,7 @@ function flagText(value: Json): string {
 /** Converts kubeadm's list of {name, value} to a map. A repeated name gets a list of values. */
 function byName(subject: string, list: readonly Json[]): Readonly<Record<string, Json>> {
     const flags: Record<string, Json[]> = {};
-    for (const item of list) {
-        const { name = "", value = "" } = mapWith(subject, ["name", "value"], item);
+    for (const { name = "", value = "" } of readEach(list, (item) => mapWith(subject, ["name", "value"], item))) {
         (flags[text(name)] ??= []).push(value);
     }
     return Object.fromEntries(
@@ -172,25 +193,44 @@ export const anyMap = mapOf((value) => value);
 
 /** Parses a map, using `read` for each value. Reports the errors of all entries together. */
 export function mapOf<T>(read: Reader<T>): Reader<Readonly<Record<string, T>>> {
-    return (value) => {
+    return withShape({ values: read }, (value) => {
         const map = parsed(value);
         if (!isMap(map)) {
-            throw new Error(`${show(value)} is not a map; use the form {a: b}`);
+            throw new Error(`${show(value)} is not a map`);
         }
-        const problems: string[] = [];
-        const items = Object.entries(map).flatMap(([key, item]): [string, T][] => {
-            try {
-                return [[key, read(item)]];
-            } catch (error) {
-                problems.push(...problemsIn(error).map((problem) => `${key}: ${problem}`));
-                return [];
-            }
-        });
-        if (problems.length > 0) {
-            throw new ValueErrors(problems);
+        return Object.fromEntries(readEach(Object.entries(map), ([key, item]) => [key, readItem(key, item, read)]));
+    });
+}
+
+/** Like `items.map(read)`, but reports the errors of all items together. */
+export function readEach<Item, T>(items: readonly Item[], read: (item: Item) => T): T[] {
+    const problems: string[] = [];
+    const results = items.flatMap((item) => {
+        try {
+            return [read(item)];
+        } catch (error) {
+            problems.push(...problemsIn(error));
+            return [];
         }
-        return Object.fromEntries(items);
-    };
+    });
+    if (problems.length > 0) {
+        throw new ValueErrors(problems);
+    }
+    return results;
+}
+
+/** Runs independent parts of a reader, and reports their errors together. */
+export function readAll<T extends unknown[]>(...parts: { [Index in keyof T]: () => T[Index] }): T {
+    // The cast is safe: there is one result for each part.
+    return readEach<() => unknown, unknown>(parts, (part) => part()) as T;
+}
+
+function rewordErrors<T>(read: () => T, reword: (problem: string) => string): T {
+    try {
+        return read();
+    } catch (error) {
+        throw new ValueErrors(problemsIn(error).map(reword));
+    }
 }
 
 /** Holds several error messages about one config value. */
@@ -211,9 +251,10 @@ export function problemsIn(error: unknown): readonly string[] {
  */
 export function mapWith(subject: string, known: readonly string[], value: Json): Readonly<Record<string, Json>> {
     const map = anyMap(value);
-    const unknown = Object.keys(map).find((key) => !known.includes(key));
-    if (unknown !== undefined) {
-        throw new Error(`${JSON.stringify(unknown)} is not known; ${subject} ${known.join(", ")}`);
+    const unknown = Object.keys(map).filter((key) => !known.includes(key));
+    if (unknown.length > 0) {
+        const verb = unknown.length === 1 ? "is" : "are";
+        throw new Error(`${unknown.map(quoted).join(", ")} ${verb} not known; ${subject} ${known.join(", ")}`);
     }
     // A null field counts as not set.
     return Object.fromEntries(Object.entries(map).filter(([, field]) => field !== null));
@@ -221,11 +262,10 @@ export function mapWith(subject: string, known: readonly string[], value: Json):
 
 /** Parses one value of a map, prefixing any error with its key. */
 export function readItem<T>(key: string, item: Json, read: Reader<T>): T {
-    try {
-        return read(item);
-    } catch (error) {
-        throw new Error(`${key}: ${messageOf(error)}`);
-    }
+    return rewordErrors(
+        () => read(item),
+        (problem) => `${key}: ${problem}`,
+    );
 }
 
 /** Parses a field of a map; undefined if it is not set. */

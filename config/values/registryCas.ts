@@ -1,5 +1,6 @@
 import { X509Certificate } from "node:crypto";
-import { host, type Json, mapOf, type Reader, text } from "./readers";
+import { refine } from "./objects";
+import { host, type Json, mapOf, type Reader, text, withExample } from "./readers";
 
 /** Maps a registry or mirror host to the CA certificates (PEM) to trust for it. */
 export type RegistryCas = Readonly<Record<string, string>>;
@@ -8,8 +9,10 @@ export type RegistryCas = Readonly<Record<string, string>>;
  * Parses a map of the form {host: PEM certificates}. Accepts any line endings and indentation, and drops all text
  * outside the certificates.
  */
-export const registryCas: Reader<RegistryCas> = (value) =>
-    Object.fromEntries(Object.entries(mapOf(certificates)(value)).map(([name, pem]) => [host(name), pem]));
+export const registryCas: Reader<RegistryCas> = refine(
+    withExample(mapOf(certificates), "{harbor.example.com: PEM}"),
+    (cas) => Object.fromEntries(Object.entries(cas).map(([name, pem]) => [host(name), pem])),
+);
 
 /** Extracts the certificates from a string as normalized PEM. */
 export function certificates(value: Json): string {

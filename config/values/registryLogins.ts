@@ -1,5 +1,5 @@
 import { parse } from "yaml";
-import { host, isMap, type Json, type Reader } from "./readers";
+import { host, isMap, type Json, readEach, type Reader } from "./readers";
 
 /** The credentials that containerd uses for a registry. */
 export interface RegistryLogin {
@@ -19,7 +19,7 @@ export const registryLogins: Reader<RegistryLogins> = (value) => {
         throw new Error(`expected a map; for example ${example}`);
     }
     return Object.fromEntries(
-        Object.entries(given).map(([registry, login]) => [host(registry), loginOf(registry, login)]),
+        readEach(Object.entries(given), ([registry, login]) => [host(registry), loginOf(registry, login)]),
     );
 };
 

@@ -1,4 +1,5 @@
-import { mapWith, oneOf, readItem, type Reader, wholeNumber } from "./readers";
+import { objectOf, refine } from "./objects";
+import { type Json, oneOf, type Reader, wholeNumber } from "./readers";
 
 export const phases = ["trust", "sign", "finish"] as const;
 
@@ -8,18 +9,18 @@ export interface Rotation {
     readonly phase: (typeof phases)[number];
 }
 
+const hint = "for example {version: 2, phase: trust}";
+
 /** Parses the config key `rotation`. */
-export const rotation: Reader<Rotation> = (value) => {
-    const { version, phase } = mapWith("the fields are", ["version", "phase"], value);
-    if (version === undefined || phase === undefined) {
-        const missing = version === undefined ? "version" : "phase";
-        throw new Error(`${missing} is missing; for example {version: 2, phase: trust}`);
-    }
-    const number = readItem("version", version, wholeNumber);
+export const rotation: Reader<Rotation> = refine(
+    objectOf("the fields are", { version: laterVersion, phase: oneOf(phases) }, { version: hint, phase: hint }),
+    ({ version, phase }) => ({ version, phase }),
+);
+
+function laterVersion(value: Json): number {
+    const number = wholeNumber(value);
     if (number < 2) {
-        throw new Error(
-            `version: ${number} is too low; a cluster starts with version 1, so use 2 for the first rotation`,
-        );
+        throw new Error(`${number} is too low; a cluster starts with version 1, so use 2 for the first rotation`);
     }
-    return { version: number, phase: readItem("phase", phase, oneOf(phases)) };
-};
+    return number;
+}

@@ -1,5 +1,6 @@
 import { secondsOf } from "./goSyntax";
-import { mapWith, type Reader, readItem, wholeNumber, word } from "./readers";
+import { objectOf, refine } from "./objects";
+import { type Reader, wholeNumber, word } from "./readers";
 import { certificates } from "./registryCas";
 import { s3Endpoint, s3Region, type S3Server, s3Url } from "./s3";
 
@@ -20,20 +21,17 @@ const defaults: EtcdSnapshots = { every: "6h", keep: 28 };
 /** The supported snapshot intervals. */
 export const intervals = ["5m", "10m", "15m", "20m", "30m", "1h", "2h", "3h", "4h", "6h", "8h", "12h", "24h"] as const;
 
-const fields = ["every", "keep", "to", "endpoint", "region", "ca"];
+const fields = objectOf("the valid fields are", {
+    every: refine(word, interval),
+    keep: wholeNumber,
+    to: s3Url,
+    endpoint: s3Endpoint,
+    region: s3Region,
+    ca: certificates,
+});
 
 /** Parses `etcdSnapshots`: the schedule and the S3 destination. */
-export const etcdSnapshots: Reader<EtcdSnapshots> = (value) => {
-    const { every, keep, to, endpoint, region, ca } = mapWith("the valid fields are", fields, value);
-    return {
-        every: every === undefined ? defaults.every : interval(word(every)),
-        keep: keep === undefined ? defaults.keep : wholeNumber(keep),
-        ...(to === undefined ? {} : { to: readItem("to", to, s3Url) }),
-        ...(endpoint === undefined ? {} : { endpoint: readItem("endpoint", endpoint, s3Endpoint) }),
-        ...(region === undefined ? {} : { region: readItem("region", region, s3Region) }),
-        ...(ca === undefined ? {} : { ca: readItem("ca", ca, certificates) }),
-    };
-};
+export const etcdSnapshots: Reader<EtcdSnapshots> = refine(fields, (given) => ({ ...defaults, ...given }));
 
 /** Normalizes other spellings of a supported interval, such as 60m or 6h0m0s. */
 function interval(given: string): string {

@@ -1,6 +1,6 @@
 import { didYouMean } from "../../base/names";
 import { imageRepositories, type Overrides, programNames } from "../../base/overrides";
-import { anyMap, type Json, quoted, readItem, word } from "./readers";
+import { anyMap, type Json, quoted, readEach, readItem, word } from "./readers";
 import { bareVersion, compareVersions } from "./version";
 
 const names = [...programNames, ...Object.keys(imageRepositories)];
@@ -18,7 +18,9 @@ const otherKeys = [
 /** Parses the config key `software`, and normalizes its values. */
 export function softwareOverrides(value: Json): Overrides {
     const entries = Object.entries(anyMap(value)).filter(([, item]) => item !== null);
-    return Object.fromEntries(entries.map(([name, item]) => [name, readItem(name, item, () => override(name, item))]));
+    return Object.fromEntries(
+        readEach(entries, ([name, item]) => [name, readItem(name, item, () => override(name, item))]),
+    );
 }
 
 function override(name: string, value: Json): string {

@@ -1,4 +1,5 @@
-import { envMap, type Json, listOf, mapOf, mapWith, type Reader, text, trueOrFalse } from "./readers";
+import { objectOf, refine } from "./objects";
+import { envMap, listOf, type Reader, text, trueOrFalse } from "./readers";
 
 /** Components of the control plane, as kubeadm's ClusterConfiguration names them. */
 export const staticPods = ["apiServer", "controllerManager", "scheduler"] as const;
@@ -28,27 +29,28 @@ export type ExtraVolumes = Readonly<Partial<Record<StaticPod, readonly HostPathM
 /** Extra environment variables by control plane component. */
 export type ExtraEnvs = Readonly<Partial<Record<StaticPod, Readonly<Record<string, string>>>>>;
 
-const fields = ["name", "hostPath", "mountPath", "readOnly", "pathType"] as const;
-const example = "{name: audit, hostPath: /etc/kubernetes/audit, mountPath: /etc/kubernetes/audit, readOnly: true}";
+const hint =
+    "for example {name: audit, hostPath: /etc/kubernetes/audit, mountPath: /etc/kubernetes/audit, readOnly: true}";
 
-export const extraVolumes: Reader<ExtraVolumes> = byStaticPod(listOf(readMount));
+const mount: Reader<HostPathMount> = refine(
+    objectOf(
+        "a volume has",
+        { name: text, hostPath: text, mountPath: text, readOnly: trueOrFalse, pathType: text },
+        { name: hint, hostPath: hint, mountPath: hint },
+    ),
+    ({ name, hostPath, mountPath, readOnly = false, pathType = "" }) => ({
+        name,
+        hostPath,
+        mountPath,
+        readOnly,
+        pathType,
+    }),
+);
+
+export const extraVolumes: Reader<ExtraVolumes> = byStaticPod(listOf(mount));
 
 export const extraEnvs: Reader<ExtraEnvs> = byStaticPod(envMap);
 
 function byStaticPod<T>(read: Reader<T>): Reader<Partial<Record<StaticPod, T>>> {
-    return (value) => mapOf(read)(mapWith("static pods are", staticPods, value));
-}
-
-function readMount(value: Json): HostPathMount {
-    const { name, hostPath, mountPath, readOnly, pathType } = mapWith("a volume has", fields, value);
-    if (name === undefined || hostPath === undefined || mountPath === undefined) {
-        throw new Error(`${JSON.stringify(value)} lacks name, hostPath or mountPath; for example ${example}`);
-    }
-    return {
-        name: text(name),
-        hostPath: text(hostPath),
-        mountPath: text(mountPath),
-        readOnly: readOnly === undefined ? false : trueOrFalse(text(readOnly)),
-        pathType: pathType === undefined ? "" : text(pathType),
-    };
+    return objectOf("static pods are", { apiServer: read, controllerManager: read, scheduler: read });
 }

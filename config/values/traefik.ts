@@ -1,6 +1,7 @@
 import { isHost } from "../../base/names";
 import { imageName } from "./imageName";
-import { host, type Json, mapWith, optionalField, quoted, textMap, wholeNumber } from "./readers";
+import { objectOf, refine } from "./objects";
+import { host, type Json, quoted, readEach, type Reader, textMap, wholeNumber } from "./readers";
 
 export interface TraefikSettings {
     readonly image: string | undefined;
@@ -13,20 +14,26 @@ export interface TraefikSettings {
     readonly flags: Readonly<Record<string, string>>;
 }
 
-export function traefik(value: Json): TraefikSettings {
-    const fields = mapWith("the valid fields are", ["replicas", "flags", "image", "address", "maxConnections"], value);
-    return {
-        image: optionalField(fields, "image", imageName),
-        replicas: optionalField(fields, "replicas", positive),
-        address: optionalField(fields, "address", address),
-        maxConnections: optionalField(fields, "maxConnections", positive) ?? 2000,
-        flags: optionalField(fields, "flags", flags) ?? {},
-    };
-}
+export const traefik: Reader<TraefikSettings> = refine(
+    objectOf("the valid fields are", {
+        replicas: positive,
+        flags,
+        image: imageName,
+        address,
+        maxConnections: positive,
+    }),
+    (given) => ({
+        image: given.image,
+        replicas: given.replicas,
+        address: given.address,
+        maxConnections: given.maxConnections ?? 2000,
+        flags: given.flags ?? {},
+    }),
+);
 
 function flags(value: Json): Record<string, string> {
     return Object.fromEntries(
-        Object.entries(textMap(value)).map(([given, text]) => {
+        readEach(Object.entries(textMap(value)), ([given, text]) => {
             const name = given.trim().replace(/^--/, "");
             if (!/^[a-z][\w.[\]-]*$/i.test(name)) {
                 throw new Error(`${quoted(given)} is not the name of a flag; use the form {log.level: DEBUG}`);

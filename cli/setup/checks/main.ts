@@ -1,4 +1,5 @@
 import { projectNameProblems } from "../../../config/projectName";
+import { missingPlatformProblems } from "../../../config/unusedKeys";
 import { backendProblem, checkpointFile, usesBuiltInBackend } from "../../stack/backend";
 import { cacheFolder, readIfPresent } from "../../stack/files";
 import { projectSetting, type Stack } from "../../stack/stack";
@@ -30,6 +31,7 @@ export async function checkBeforeUp(stack: Stack, summary: StackSummary, source:
     const problems = [
         ...projectProblems(stack),
         ...plan.problems.map((problem) => `${source.mode}, ${source.reason}: ${problem}`),
+        ...(isLocal && summary.running === undefined ? missingPlatformProblems(summary.values) : []),
         ...file.problems,
         ...textsOf(findings, true),
         ...(isLocal ? await dockerProblems(hasValue(text, "localSshPort")) : []),

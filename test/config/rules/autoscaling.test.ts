@@ -59,7 +59,7 @@ describe("an autoscaling pool", () => {
         },
         {
             pool: { autoscaling: { max: 2 } },
-            problem: `${key}: autoscaling: {"max":2} must have exactly the fields min and max; for example {min: 2, max: 20}`,
+            problem: `${key}: autoscaling: min is missing; for example {min: 2, max: 20}`,
         },
         {
             pool: { ...batch, labels: { "topology.kubernetes.io/zone": "here", "node.kubernetes.io/tier": "a" } },

@@ -42,7 +42,7 @@ describe("dual stack", () => {
         [pods("fe80::/56"), /reserved range/],
         [pods("fd00:1::/64"), /use a \/48 to a \/61/],
         [pods("fd00:1::/47"), /use a \/48 to/],
-        [pods("fd00:10:96::/56"), /overlaps serviceSubnet/],
+        [{ ...pods("fd00:10:96::/62"), controlPlaneNodes: 3, workerNodes: 1 }, /overlaps serviceSubnet/],
         [pods("fd6b:172:30::/56"), /overlaps the machines' network/],
         [services("fd00:1::/64"), /use a \/108 to a \/124/],
         [services("fd00:1::/125"), /use a \/108 to a \/124/],

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { assertProblem } from "../../support/assertProblem";
 import { problemsOf } from "../../support/configOf";
 
 describe("kubeletExtraArgs", () => {
@@ -31,6 +32,16 @@ describe("kubeletExtraArgs", () => {
         [{ "cloud-provider": "openstack" }, /set the flag to external/],
         [{ "node-labels": "a=b,node-role.kubernetes.io/worker=" }, /a kubelet may not set node-role/],
         [{ "node-labels": "a=b/c" }, /"b\/c" is not a valid value/],
+        [{ "container-log-max-size": "50MB" }, /container-log-max-size: "50MB" is not a quantity/],
+        [{ "registry-qps": -1 }, /registry-qps: -1 is too low/],
+        [{ "topology-manager-policy": "strict" }, /use none or best-effort/],
+        [{ "cpu-manager-policy": "static" }, /^kubeletExtraArgs: cpu-manager-policy: static needs reserved CPU/],
+        [{ "cpu-manager-policy": "static", "kube-reserved": "cpu=one" }, /"one" is not a quantity/],
+        [{ "eviction-soft": "memory.available<1Gi" }, /eviction-soft: memory.available needs/],
+        [{ "image-gc-high-threshold": 70 }, /80 must be below image-gc-high-threshold 70/],
+        [{ "enforce-node-allocatable": "pods,kube-reserved" }, /kubeReservedCgroup/],
+        [{ "eviction-hard": { "memory.available": "500Mi" } }, /lacks "<".*write "memory.available<500Mi"/],
+        [{ "kube-reserved": "cpu:1" }, /write "cpu=1"/],
         [{ v: [] }, /has an empty list/],
         [{ "node-labels": "a=b --port=1" }, /remove whitespace/],
         [{ "node-labels": 'a="b"' }, /remove whitespace, quotes/],
@@ -41,7 +52,34 @@ describe("kubeletExtraArgs", () => {
     ];
     for (const [kubeletExtraArgs, expected] of refused) {
         it(`refuses ${JSON.stringify(kubeletExtraArgs)}`, () => {
-            assert.match(problemsOf({ kubeletExtraArgs }).join("\n"), expected);
+            assertProblem(problemsOf({ kubeletExtraArgs }), expected);
+        });
+    }
+
+    const isStatic = { "cpu-manager-policy": "static" };
+    const kubeReserved = { cpu: "1" };
+    const merged: [Record<string, unknown>, RegExp?][] = [
+        [{ kubelet: { kubeReserved }, kubeletExtraArgs: isStatic }],
+        [
+            { kubelet: { kubeReserved }, kubeletExtraArgs: { ...isStatic, "kube-reserved": "memory=1Gi" } },
+            /reserved CPU/,
+        ],
+        [{ kubeletExtraArgs: { "cpu-manager-policy": ["static", "none"] } }],
+        [{ kubeletExtraArgs: { ...isStatic, "config-dir": "/etc/kubelet.d" } }],
+        [{ kubeletExtraArgs: isStatic, patches: { "kubeletconfiguration.yaml": 'reservedSystemCPUs: "0"' } }],
+        [{ kubeletExtraArgs: { "memory-manager-policy": "Static", "reserved-memory": "0:memory=100Mi" } }],
+        [{ workerPools: { gpu: { count: 2, kubeletExtraArgs: isStatic } } }, /\(on gpu-1, gpu-2\)$/],
+        [
+            {
+                kubelet: { cpuManagerPolicy: "static" },
+                nodes: { "worker-1": { kubeletExtraArgs: { "reserved-cpus": 0 } } },
+            },
+            /^kubelet: .*control-plane-3, worker-2\)$/,
+        ],
+    ];
+    for (const [given, expected] of merged) {
+        it(`${expected ? "refuses" : "accepts"} ${JSON.stringify(given)}`, () => {
+            assertProblem(problemsOf(given), expected);
         });
     }
 

@@ -64,7 +64,7 @@ describe("registryMirrors", () => {
             title: "a map",
             given: { "docker.io": { url: "https://mirror.example.com" } },
             expected:
-                'registryMirrors: docker.io: {"url":"https://mirror.example.com"} is not a list; use the form [a, b]',
+                'registryMirrors: docker.io: {"url":"https://mirror.example.com"} is not a list; for example registryMirrors: {docker.io: [https://mirror.example.com]}',
         },
     ];
 

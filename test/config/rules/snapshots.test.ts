@@ -39,7 +39,7 @@ describe("etcdSnapshots", () => {
         {
             title: "a string",
             given: "6h",
-            expected: 'etcdSnapshots: "6h" is not a map; use the form {a: b}',
+            expected: 'etcdSnapshots: "6h" is not a map; for example etcdSnapshots: {every: 1h, keep: 48}',
         },
     ];
 

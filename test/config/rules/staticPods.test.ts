@@ -31,7 +31,9 @@ describe("volumes and variables of static pods", () => {
         {
             title: "a value that is not a list",
             given: audit,
-            expected: "extraVolumes: apiServer: " + `${JSON.stringify(audit)} is not a list; use the form [a, b]`,
+            expected:
+                "extraVolumes: apiServer: " +
+                `${JSON.stringify(audit)} is not a list; for example extraVolumes: {apiServer: [{name: audit, hostPath: /srv/audit, mountPath: /srv/audit}]}`,
         },
         {
             title: "an unknown field",
@@ -43,7 +45,7 @@ describe("volumes and variables of static pods", () => {
             title: "a volume without a name",
             given: [{ hostPath: "/srv", mountPath: "/srv" }],
             expected:
-                'extraVolumes: apiServer: {"hostPath":"/srv","mountPath":"/srv"} lacks name, hostPath or mountPath; ' +
+                "extraVolumes: apiServer: name is missing; " +
                 "for example {name: audit, hostPath: /etc/kubernetes/audit, mountPath: /etc/kubernetes/audit, readOnly: true}",
         },
         {

@@ -93,7 +93,11 @@ describe("sysctls", () => {
             value: "core\nkernel.panic=0",
             problem: String.raw`: "core\nkernel.panic=0" is not a single line of text`,
         },
-        { name: "vm.max_map_count", value: [1], problem: ": [1] is not text" },
+        {
+            name: "vm.max_map_count",
+            value: [1],
+            problem: ": [1] is not text; for example sysctls: {vm.max_map_count: 262144}",
+        },
     ];
     for (const { name, value, problem } of refused) {
         it(`refuse ${name} with ${JSON.stringify(value)}`, () => {

@@ -34,17 +34,19 @@ describe("values", () => {
         {
             title: "a list is a map",
             given: { certSANs: { a: "b" } },
-            expected: ['certSANs: {"a":"b"} is not a list; use the form [a, b]'],
+            expected: ['certSANs: {"a":"b"} is not a list; for example certSANs: [api.example.com]'],
         },
         {
             title: "a map is a list",
             given: { workerLabels: ["a"] },
-            expected: ['workerLabels: ["a"] is not a map; use the form {a: b}'],
+            expected: ['workerLabels: ["a"] is not a map; for example workerLabels: {example.com/pool: general}'],
         },
         {
             title: "a map entry is null",
             given: { patches: { "etcd.yaml": null } },
-            expected: ["patches: etcd.yaml: null is not text"],
+            expected: [
+                'patches: etcd.yaml: null is not text; for example patches: {kube-apiserver0+merge.yaml: "metadata: {labels: {team: platform}}"}',
+            ],
         },
         {
             title: "the platform is unknown",

@@ -40,6 +40,12 @@ describe("the checks before an update", () => {
         await assert.rejects(check(), /changed:\n {2}controlPlaneNodes: 2 .*$/);
     });
 
+    it("refuse to use Docker for a stack that has zones but no platform", async () => {
+        sandbox.write("Pulumi.dev.yaml", "config: { awsZones: [eu-west-1a] }\n");
+
+        await assert.rejects(check(), /\n {2}platform: is not set.*"platform: aws"/);
+    });
+
     it("refuse a project that was renamed", async () => {
         sandbox.write("Pulumi.yaml", "name: shop\n");
 
