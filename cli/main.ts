@@ -9,6 +9,7 @@ import { completeCommand, completionCommand } from "./commands/completion/comman
 import { conformanceCommand } from "./commands/conformance/command";
 import { destroyCommand } from "./commands/destroy/command";
 import { importCommand } from "./commands/import/command";
+import { initCommand } from "./commands/init/command";
 import { kubeconfigCommand } from "./commands/kubeconfig/command";
 import { kubectlCommand } from "./commands/kubectl/command";
 import { logsCommand } from "./commands/logs/command";
@@ -23,12 +24,14 @@ import { statusCommand } from "./commands/status/command";
 import { tunnelCommand } from "./commands/tunnel/command";
 import { upCommand } from "./commands/up/command";
 import { type CommandDefinition, ReportedError, type StandaloneCommandDefinition } from "./stack/command";
+import { selectLoginKeys } from "./stack/loginKeys";
 import { setProgramEnvironment } from "./stack/pulumi";
 import { inProjectTerms, locateStack, type Stack, type StackOptions } from "./stack/stack";
 
 type Definition = CommandDefinition | StandaloneCommandDefinition;
 
 const definitions = [
+    initCommand,
     ...[upCommand, destroyCommand, reviewCommand, statusCommand, repairCommand, backupCommand, rebootCommand],
     ...[cisCommand, conformanceCommand, mirrorCommand, importCommand, adoptCommand],
     ...[kubeconfigCommand, kubectlCommand, sshCommand, tunnelCommand, logsCommand, pulumiCommand],
@@ -87,7 +90,7 @@ function addStackOptions(command: Command): void {
         .option("-C, --cwd <folder>", "run as if started in the given folder")
         .option(
             "-s, --stack <name>",
-            "stack name; defaults to PULUMI_STACK if set, otherwise to dev (in your own Pulumi program: to Pulumi's current stack)",
+            "stack name; defaults to PULUMI_STACK if set, otherwise to the project's only stack, or to dev (in your own Pulumi program: to Pulumi's current stack)",
         );
 }
 
@@ -145,6 +148,7 @@ async function run(
         stack = await locateStack(options);
         if (stack.isProgram) {
             setProgramEnvironment(stack);
+            selectLoginKeys(stack);
         }
         return await definition.run(stack, command);
     } catch (error) {

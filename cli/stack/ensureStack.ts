@@ -33,7 +33,8 @@ export function requireStackFile(stack: Stack): void {
     const meant = nearest(name, names);
     throw new Error(
         `there is no Pulumi.${name}.yaml; ${meant === undefined ? "" : `did you mean PULUMI_STACK=${meant}? `}` +
-            `the stacks are ${names.join(", ")}; for a new stack, copy Pulumi.dev.yaml and edit it`,
+            (names.length === 0 ? "" : `the stacks are ${names.join(", ")}; choose one with --stack, or `) +
+            "create a stack with npx pulumi-kubeadm init",
     );
 }
 

@@ -26,6 +26,12 @@ export function readIfPresent(file: string): string {
     }
 }
 
+/** Decodes UTF-8, or the UTF-16 in which Windows PowerShell writes redirected output. */
+export function decodeText(bytes: Buffer): string {
+    const encoding = { fffe: "utf-16le", feff: "utf-16be" }[bytes.toString("hex", 0, 2)];
+    return new TextDecoder(encoding).decode(bytes);
+}
+
 /** Creates a folder that only this user can access. */
 export function makePrivateFolder(folder: string): void {
     mkdirSync(folder, { recursive: true });

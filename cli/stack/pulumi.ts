@@ -1,8 +1,10 @@
 import { basename, join } from "node:path";
 import { replaceEnvironment } from "../../components/machine/intent";
 import { requireAgent } from "../../components/machine/sshAgent";
+import { messageOf } from "../../config/values/readers";
 import { usesBuiltInBackend } from "./backend";
 import { ReportedError } from "./command";
+import { provideLoginKeys } from "./loginKeys";
 import { capture, runForeground } from "./process";
 import { configuredLogin, hideAgent } from "./sshAgent";
 import type { Stack } from "./stack";
@@ -29,9 +31,26 @@ function changesMachines([command = "", ...flags]: readonly string[]): boolean {
     return ["up", "update", "destroy", "down", "dn"].includes(command) && !flags.includes("--preview-only");
 }
 
-/** Builds the full argument list for running a `pulumi` subcommand on this stack. */
+/** Provides the SSH agent for a stack with `hostsAgent`. A preview works without one, but cannot check the cluster. */
+function prepareAgent(args: readonly string[]): void {
+    if (changesMachines(args)) {
+        provideLoginKeys();
+        requireAgent();
+        return;
+    }
+    try {
+        provideLoginKeys();
+    } catch (error) {
+        console.error(`warning: ${messageOf(error)}`);
+    }
+}
+
+/** Builds the full argument list for a `pulumi` subcommand on this stack, and provides the SSH agent that it needs. */
 export function pulumiArguments(stack: Stack, args: readonly string[]): string[] {
     const isManaged = stack.isProgram && runsProgram(args[0]);
+    if (isManaged && configuredLogin(stack) === "agent") {
+        prepareAgent(args);
+    }
     const flags = [
         "--stack",
         stack.qualifiedName,
@@ -50,9 +69,6 @@ export function withFlags(args: readonly string[], flags: readonly string[]): st
 
 /** Runs a `pulumi` command on the stack, attached to this terminal. If it fails, the CLI exits with the same code. */
 export async function runPulumi(stack: Stack, args: readonly string[]): Promise<void> {
-    if (stack.isProgram && changesMachines(args) && configuredLogin(stack) === "agent") {
-        requireAgent();
-    }
     const exitCode = await runForeground("pulumi", pulumiArguments(stack, args), replaceEnvironment(args));
     if (exitCode !== 0) {
         throw new ReportedError(exitCode);

@@ -2,6 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import { execa } from "execa";
 import { requireAgent } from "../../components/machine/sshAgent";
 import type { ClusterMachine, Login } from "./cluster";
+import { provideLoginKeys } from "./loginKeys";
 
 const connectSeconds = 5;
 /** What ssh prints if sshd drops the connection before the login, as it does beyond MaxStartups. */
@@ -49,6 +50,7 @@ export function loginArguments(machine: ClusterMachine): string[] {
 /** The `ssh` arguments that authenticate with either the stack's key file or the SSH agent, never both. */
 function identityArguments({ keyFile }: Login): string[] {
     if (keyFile === undefined) {
+        provideLoginKeys();
         requireAgent();
         return ["-o", "IdentityFile=none", "-o", "ForwardAgent=no"];
     }

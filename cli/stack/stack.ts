@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, realpathSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, extname, join } from "node:path";
 import { parseDocument } from "yaml";
 import { packageRoot } from "../../base/packageRoot";
 import { projectName } from "../../config/projectName";
@@ -42,12 +42,19 @@ const stackName = /^([\w.-]+\/){0,2}(?!\.\.?$)[\w.-]+$/;
 export async function locateStack(options: StackOptions): Promise<Stack> {
     const projectFile = findProjectFile(process.cwd());
     if (projectFile === undefined) {
-        throw new Error(`no Pulumi.yaml in ${process.cwd()} or above; run this in a Pulumi project, or use --cwd`);
+        throw new Error(
+            `no Pulumi.yaml in ${process.cwd()} or above; create a project with pulumi-kubeadm init, or use --cwd`,
+        );
     }
+    const name = options.stack ?? variable("PULUMI_STACK") ?? (await defaultStack(stackOf(projectFile, "dev")));
+    return { ...stackOf(projectFile, name), cluster: options.cluster };
+}
+
+/** A stack of the project that `projectFile` describes. Neither needs to exist. */
+export function stackOf(projectFile: string, qualifiedName: string): Stack {
     const project = dirname(projectFile);
     const settings = parseDocument(readIfPresent(projectFile));
     const isProgram = settings.get("name") === projectName || project === realpathSync(packageRoot);
-    const qualifiedName = options.stack ?? variable("PULUMI_STACK") ?? (isProgram ? "dev" : await selectedStack());
     if (!stackName.test(qualifiedName)) {
         throw new Error(
             `${JSON.stringify(qualifiedName)} is not a stack name; use STACK or ORGANIZATION/STACK, with letters, digits, "-", "_" and "."`,
@@ -58,7 +65,7 @@ export async function locateStack(options: StackOptions): Promise<Stack> {
     const fileName = basename(projectFile).replace(".", `.${name}.`);
     const file = join(project, typeof configFolder === "string" ? configFolder : "", fileName);
     const folder = join(project, ".state", name);
-    return { name, qualifiedName, project, file, folder, isProgram, cluster: options.cluster };
+    return { name, qualifiedName, project, file, folder, isProgram, cluster: undefined };
 }
 
 /** A text in Pulumi.yaml, such as that of `backend.url`; undefined if it is missing or empty. */
@@ -68,17 +75,26 @@ export function projectSetting({ project }: Stack, ...path: readonly string[]): 
     return typeof value === "string" && value !== "" ? value : undefined;
 }
 
-function findProjectFile(folder: string): string | undefined {
+/** The Pulumi.yaml in a folder, or the nearest one above it. */
+export function findProjectFile(folder: string): string | undefined {
     const found = projectFiles.map((name) => join(folder, name)).find((file) => existsSync(file));
     return found ?? (folder === dirname(folder) ? undefined : findProjectFile(dirname(folder)));
 }
 
-async function selectedStack(): Promise<string> {
+/** The project's only stack, or else `dev`. In a user's own program, Pulumi's current stack comes first. */
+async function defaultStack(dev: Stack): Promise<string> {
+    const names = stackNames(dev);
+    const only = names.length === 1 ? names[0] : undefined;
+    if (dev.isProgram) {
+        // If dev has only lost its stack file, a command that is meant for it must not reach another cluster.
+        return only === undefined || existsSync(dev.folder) ? dev.name : only;
+    }
     const { exitCode, stdout, stderr } = await capture("pulumi", ["--non-interactive", "stack", "--show-name"]);
-    if (exitCode !== 0) {
+    const selected = exitCode === 0 ? stdout.trim() : only;
+    if (selected === undefined) {
         throw new Error(`cannot tell which stack is selected (${stderr.trim()}); name it with --stack`);
     }
-    return stdout.trim();
+    return selected;
 }
 
 /** Creates `.state/STACK`. In a user's own Pulumi project, it also adds a .gitignore that ignores the whole folder. */
@@ -99,9 +115,10 @@ export function requireProgram({ isProgram, project }: Stack, command: "up" | "d
     }
 }
 
-/** The names of the stacks that have a Pulumi.STACK.yaml in the project folder. */
-export function stackNames({ project }: Stack): string[] {
-    return readdirSync(project).flatMap((file) => /^Pulumi\.(.+)\.yaml$/.exec(file)?.[1] ?? []);
+/** The names of the stacks that have a Pulumi.STACK.yaml. */
+export function stackNames({ file }: Stack): string[] {
+    const files = existsSync(dirname(file)) ? readdirSync(dirname(file)) : [];
+    return files.flatMap((name) => (extname(name) === extname(file) && /^Pulumi\.(.+)\.ya?ml$/.exec(name)?.[1]) || []);
 }
 
 /** Adapts a message for a user's own Pulumi project, which lacks our npm scripts: `npm start` becomes `pulumi up`. */

@@ -5,7 +5,7 @@ import type { ScriptFolder } from "../support/scriptFolder";
 import { equippedFolder } from "../support/userBackend";
 
 const commands =
-    "up destroy review status repair backup reboot cis conformance mirror import adopt kubeconfig kubectl ssh tunnel logs pulumi".split(
+    "init up destroy review status repair backup reboot cis conformance mirror import adopt kubeconfig kubectl ssh tunnel logs pulumi".split(
         " ",
     );
 

@@ -1,9 +1,10 @@
 import type { CommandDefinition } from "../../stack/command";
 import { variable } from "../../stack/files";
+import { provideLoginKeys } from "../../stack/loginKeys";
 
 // Save the socket of the user's SSH agent at startup. Later the CLI unsets SSH_AUTH_SOCK, to hide the agent from
 // Pulumi.
-const userAgent = variable("SSH_AUTH_SOCK");
+const agentAtStart = variable("SSH_AUTH_SOCK");
 
 export const adoptCommand: CommandDefinition = {
     name: "adopt",
@@ -20,6 +21,8 @@ export const adoptCommand: CommandDefinition = {
         command.option("--dry-run", "print the result without writing the stack file");
     },
     async run(stack, command) {
+        provideLoginKeys();
+        const userAgent = variable("SSH_AUTH_SOCK") ?? agentAtStart;
         return (await import("./main.js")).adopt(stack, { ...command.opts(), userAgent });
     },
 };

@@ -4,6 +4,7 @@ import { projectName } from "../../../config/projectName";
 import { messageOf } from "../../../config/values/readers";
 import { type Conversion, convert, type FieldNote } from "../../setup/import/convert";
 import { parseDocuments, type SourceDocument } from "../../setup/import/documents";
+import { decodeText } from "../../stack/files";
 
 const maxMebibytes = 4;
 
@@ -35,9 +36,7 @@ async function readText(file: string): Promise<string> {
             throw new Error(`is larger than ${maxMebibytes} MiB, so it is not a kubeadm configuration`);
         }
     }
-    // Windows PowerShell writes redirected output as UTF-16.
-    const encoding = { fffe: "utf-16le", feff: "utf-16be" }[bytes.toString("hex", 0, 2)];
-    return new TextDecoder(encoding).decode(bytes);
+    return decodeText(bytes);
 }
 
 function stackFile({ config }: Conversion): string {

@@ -2,6 +2,7 @@ import { projectNameProblems } from "../../../config/projectName";
 import { missingPlatformProblems } from "../../../config/unusedKeys";
 import { backendProblem, checkpointFile, usesBuiltInBackend } from "../../stack/backend";
 import { cacheFolder, readIfPresent } from "../../stack/files";
+import { provideLoginKeys } from "../../stack/loginKeys";
 import { projectSetting, type Stack } from "../../stack/stack";
 import type { StackSummary } from "../../stack/summary";
 import { costOf } from "../costs";
@@ -41,6 +42,10 @@ export async function checkBeforeUp(stack: Stack, summary: StackSummary, source:
     }
     for (const note of textsOf(findings, false)) {
         say(`note: ${note}`);
+    }
+    if (file.config?.hostsAgent === true) {
+        // Ask for a passphrase before the downloads, during which the user may walk away.
+        provideLoginKeys();
     }
 }
 

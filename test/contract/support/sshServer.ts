@@ -20,6 +20,8 @@ export interface SshServerArgs {
     readonly authorizedKey?: string;
     /** Names of the environment variables that a client may set, as sshd's AcceptEnv. */
     readonly acceptEnv?: readonly string[];
+    /** Environment variables of every command. */
+    readonly environment?: Readonly<Record<string, string>>;
     /** @default a free port */
     readonly port?: number;
 }
@@ -123,6 +125,7 @@ export class SshServer {
                 channel.pipe(onward).pipe(channel);
                 onward.on("error", () => channel.destroy());
             });
+            onward.on("error", () => client.end());
         });
     }
 
@@ -138,7 +141,7 @@ export class SshServer {
     }
 
     private serveSession(session: Session): void {
-        const environment: Record<string, string> = {};
+        const environment: Record<string, string> = { ...this.args.environment };
         session.on("env", (accept, reject, { key, val }) => {
             if (this.args.acceptEnv?.includes(key) === true) {
                 environment[key] = val;

@@ -38,7 +38,7 @@ describe("npm start", () => {
         assert.equal(
             run.stderr,
             "there is no Pulumi.prd.yaml; did you mean PULUMI_STACK=prod? the stacks are dev, prod; " +
-                "for a new stack, copy Pulumi.dev.yaml and edit it\n",
+                "choose one with --stack, or create a stack with npx pulumi-kubeadm init\n",
         );
         assert.deepEqual(folder.calls(""), []);
     });
