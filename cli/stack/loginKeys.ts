@@ -27,6 +27,10 @@ export function saveLoginKeys(stack: Stack, keys: readonly LoginKey[]): void {
     replaceFile(listFile(stack), `${JSON.stringify(keys, undefined, 2)}\n`);
 }
 
+export function savedLoginKeys(stack: Stack): LoginKey[] {
+    return readList(listFile(stack));
+}
+
 /** Selects the stack whose keys `provideLoginKeys` provides. Commands that never log in ask for no passphrase. */
 export function selectLoginKeys(stack: Stack): void {
     pendingList = listFile(stack);

@@ -110,6 +110,11 @@ async function hold<T>(
         const problem = `cannot open a tunnel to the API server through ${names.join(", ")}; see the ssh error above${advice ?? ""}`;
         return action({ server: undefined, problem });
     }
+    if (first.gateway === undefined) {
+        console.error(
+            "warning: the API server does not answer through SSH; it is down, or sshd forbids TCP forwarding",
+        );
+    }
     let { ssh } = first;
     const finished = new AbortController();
     const watch = async (): Promise<void> => {

@@ -5,6 +5,7 @@ import { execa } from "execa";
 import pMap from "p-map";
 import { packageRoot } from "../../../base/packageRoot";
 import { yamlDocument } from "../../../base/yamlDocument";
+import { loginsAtOnce } from "../../../components/machine/login";
 import { messageOf } from "../../../config/values/readers";
 import type { ExportedResource } from "../../stack/cluster";
 import { temporaryFolder } from "../../stack/clusterFiles";
@@ -26,9 +27,6 @@ export interface LogsOptions {
     readonly output?: string;
     readonly lines: number;
 }
-
-/** Fewer than the ten logins at once that a jump host's sshd accepts by default. */
-const machinesAtOnce = 8;
 
 /** Writes the archive for a bug report. `names` selects machines; none selects all. */
 export async function logs(stack: Stack, names: readonly string[], options: LogsOptions): Promise<number> {
@@ -58,7 +56,9 @@ export async function logs(stack: Stack, names: readonly string[], options: Logs
         const machines = names.length === 0 ? all : names.map((name) => chooseMachine(all, name));
         console.error(`Collecting the status and the logs of stack ${stack.name}.`);
         add("resources.txt", candidate.resources.map(({ urn }) => `${urn}\n`).join(""));
-        add("status.txt", await status(stack, environment));
+        // Preparing a login unlocks the user's key, so that `status` can share the agent instead of asking again.
+        machines[0]?.target();
+        add("status.txt", await status(stack, { ...environment, SSH_AUTH_SOCK: process.env["SSH_AUTH_SOCK"] }));
         if (!candidate.outputs.facts) {
             problems.push("no update has completed, so machines on which no step has succeeded are missing");
         }
@@ -71,7 +71,7 @@ export async function logs(stack: Stack, names: readonly string[], options: Logs
                 problems.push(`${machine.name}: ${problem}`);
             }
         };
-        await pMap(machines, collect, { concurrency: machinesAtOnce });
+        await pMap(machines, collect, { concurrency: loginsAtOnce });
     }
     add("problems.txt", problems.map((problem) => `${problem}\n`).join(""));
     await pack(join(folder, title), archive);

@@ -21,7 +21,7 @@ export async function tunnel(stack: Stack, givenPort: number | undefined): Promi
     if (wanted !== undefined && port !== wanted) {
         throw new Error(`port ${wanted} of 127.0.0.1 is in use or reserved; choose another with --port`);
     }
-    return withTunnelAt(opened, port, async ({ server, problem, gateway }) => {
+    return withTunnelAt(opened, port, async ({ server, problem }) => {
         if (server === undefined) {
             throw new Error(problem);
         }
@@ -29,9 +29,6 @@ export async function tunnel(stack: Stack, givenPort: number | undefined): Promi
         document.setIn(["clusters", 0, "cluster", "server"], server);
         document.setIn(["clusters", 0, "cluster", "tls-server-name"], serverName(kubeconfig));
         replaceFile(file, document.toString({ lineWidth: 0 }));
-        if (gateway === undefined) {
-            console.error("warning: the API server does not answer; it is down, or sshd forbids TCP forwarding to it");
-        }
         const interrupted = Promise.race([once(process, "SIGINT"), once(process, "SIGTERM")]);
         console.error(`Forwarding ${server} to ${endpoint} until Ctrl-C. In another terminal, run:`);
         console.log(`export KUBECONFIG=${quote(file)}`);

@@ -43,7 +43,7 @@ export async function showResult(stack: Stack, merges: boolean): Promise<void> {
                 refreshMerge(stack, cluster, route);
             }
         } catch (error) {
-            const message = `the cluster is up to date, but your kubeconfig is not: ${messageOf(error)}. Then run npm run kubeconfig -- --merge`;
+            const message = `the cluster is up to date, but your kubeconfig is not: ${messageOf(error)}. Then run npx pulumi-kubeadm kubeconfig --merge`;
             if (merges) {
                 throw new Error(message, { cause: error });
             }
@@ -59,7 +59,8 @@ function nextSteps(
     route: ApiRoute,
     merged: string | undefined,
 ): string {
-    const npm = qualifiedName === "dev" ? "npm" : `PULUMI_STACK=${qualifiedName} npm`;
+    const prefix = qualifiedName === "dev" ? "" : `PULUMI_STACK=${qualifiedName} `;
+    const npm = `${prefix}npm`;
     const [edit, stop] =
         cluster.facts.adoption === "observe"
             ? [
@@ -73,7 +74,7 @@ function nextSteps(
   endpoint    https://${cluster.endpoint} from the nodes, ${way} from this computer
   kubeconfig  ${merged ?? `.state/${name}/kubeconfig`}
   inspect     ${merged === undefined ? `${npm} run kubectl --` : "kubectl"} get pods --all-namespaces
-  ssh         ${npm} run ssh -- ${cluster.nodes[0]?.name ?? "NODE"}
+  ssh         ${prefix}npx pulumi-kubeadm ssh ${cluster.nodes[0]?.name ?? "NODE"}
   ${edit} Pulumi.${name}.yaml, ${npm} run review, then ${npm} start
   ${stop}`;
 }

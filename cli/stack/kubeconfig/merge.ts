@@ -6,6 +6,7 @@ import { kubeconfigField, serverName } from "../apiServer";
 import type { Cluster } from "../cluster";
 import { resultsFolder } from "../clusterFiles";
 import { readIfPresent, replaceFile } from "../files";
+import { savedLoginKeys } from "../loginKeys";
 import { freePort } from "../portForward";
 import type { Stack } from "../stack";
 import type { ApiRoute } from "../tunnel";
@@ -40,7 +41,7 @@ export async function mergeKubeconfig(stack: Stack, cluster: Cluster, route: Api
     const needsTunnel = route.server !== undefined || route.problem !== undefined;
     await removePlugin(join(folder, pluginName));
     const merge: Merge = needsTunnel ? { paths, port: await tunnelPort(lastMerge(folder)?.port) } : { paths };
-    const entries = entriesOf(folder, cluster, merge, route);
+    const entries = entriesOf(stack, cluster, merge, route);
     const context = editKubeconfigs(paths, (documents) => {
         const name = putEntries(documents, entries);
         selectContext(documents, name);
@@ -62,7 +63,7 @@ export function refreshMerge(stack: Stack, cluster: Cluster, route: ApiRoute): v
     if (merge !== undefined) {
         editKubeconfigs(merge.paths, (documents) => {
             if (hasEntries(documents, stack.folder)) {
-                putEntries(documents, entriesOf(stack.folder, cluster, merge, route));
+                putEntries(documents, entriesOf(stack, cluster, merge, route));
             }
         });
     }
@@ -90,8 +91,10 @@ async function tunnelPort(port = randomInt(20_000, 30_000)): Promise<number> {
     return (await freePort(port)) === port ? port : tunnelPort();
 }
 
-function entriesOf(folder: string, cluster: Cluster, { port }: Merge, { gateway }: ApiRoute): Entries {
+function entriesOf(stack: Stack, cluster: Cluster, { port }: Merge, { gateway }: ApiRoute): Entries {
     const { kubeconfig, facts } = cluster;
+    const folder = resultsFolder(stack, cluster);
+    const keys = cluster.loginKey === "" ? savedLoginKeys(stack) : [];
     const fields = (...names: Parameters<typeof kubeconfigField>[1][]): object =>
         Object.fromEntries(names.map((name) => [name, kubeconfigField(kubeconfig, name)]));
     const direct = {
@@ -109,6 +112,6 @@ function entriesOf(folder: string, cluster: Cluster, { port }: Merge, { gateway 
                   server: `https://127.0.0.1:${port}`,
                   "tls-server-name": serverName(kubeconfig),
               },
-              user: installPlugin(join(folder, pluginName), cluster, port, gateway),
+              user: installPlugin(join(folder, pluginName), { cluster, port, proven: gateway, keys }),
           };
 }

@@ -6,13 +6,23 @@ import { readScript } from "../../../components/machine/script";
 import { kubeconfigField } from "../apiServer";
 import type { Cluster, ClusterMachine } from "../cluster";
 import { makePrivateFolder, replaceFile } from "../files";
+import type { LoginKey } from "../loginKeys";
 import { forwardArguments } from "../portForward";
 import { gatewaysOf } from "../tunnel";
 
 const apiVersion = "client.authentication.k8s.io/v1";
 
+export interface PluginArgs {
+    readonly cluster: Cluster;
+    readonly port: number;
+    /** The gateway that is known to reach the API server. */
+    readonly proven: ClusterMachine | undefined;
+    /** Where the user's own SSH keys are, if the stack has none. */
+    readonly keys: readonly LoginKey[];
+}
+
 /** Writes the plugin and its files to a folder, and returns the kubeconfig's user that runs it. */
-export function installPlugin(folder: string, cluster: Cluster, port: number, proven?: ClusterMachine): object {
+export function installPlugin(folder: string, { cluster, port, proven, keys }: PluginArgs): object {
     const forward = { port, endpoint: cluster.endpoint, keyFolder: folder, patienceSeconds: 15 };
     const gateways = gatewaysOf(cluster);
     // The gateways before the proven one did not reach the API server, so they go last.
@@ -34,8 +44,12 @@ export function installPlugin(folder: string, cluster: Cluster, port: number, pr
         known_hosts: cluster.knownHosts,
         "login-key": cluster.loginKey,
         "admin-key": cluster.adminKey,
+        "key-ids": keys.map(({ fingerprint, file }) => fingerprint ?? file).join("\n"),
+        "key-agents": keys.flatMap(({ agent }) => agent ?? []).join("\n"),
+        "key-files": keys.every(({ file = "" }) => existsSync(file)) ? keys.map(({ file }) => file).join("\n") : "",
     };
     makePrivateFolder(folder);
+    replaceFile(join(folder, "askpass.sh"), readScript("cli/stack/askpass.sh"), 0o700);
     for (const [name, content = ""] of Object.entries(files)) {
         if (content === "") {
             rmSync(join(folder, name), { force: true });

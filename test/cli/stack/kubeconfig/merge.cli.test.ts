@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { existsSync, rmSync } from "node:fs";
+import { existsSync, rmSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
@@ -37,7 +37,7 @@ describe("access to a cluster with OpenSSH", () => {
     };
 
     /** Writes the stack's outputs, in which this computer looks for the API server at `port`. */
-    function deploy(port: number, clientKey = "the key"): string {
+    function deploy(port: number, clientKey = "the key", loginKey = key.private): string {
         const certificates = { caCertificate: ca.certPem, clientCertificate: "the certificate", clientKey };
         const text = kubeconfig({ clusterName: "dev", server: `https://localhost:${port}`, ...certificates });
         const machines = servers.map((server, index) =>
@@ -47,7 +47,7 @@ describe("access to a cluster with OpenSSH", () => {
                 hostKey: server.hostKey,
             }),
         );
-        const base = outputsWithAccess(2, { machines, kubeconfig: text, loginKey: key.private });
+        const base = outputsWithAccess(2, { machines, kubeconfig: text, loginKey });
         const outputs = {
             ...base,
             facts: { ...base.facts, platform: "hosts" },
@@ -123,6 +123,17 @@ describe("access to a cluster with OpenSSH", () => {
 
         assert.doesNotMatch(folder.read(".kube/config"), /dev/);
         assert.deepEqual([existsSync(plugin()), await apiAnswers(text, server)], [false, false]);
+    });
+
+    it("opens the tunnel with the user's own key, although no agent runs", async () => {
+        const [text, file] = [deploy(await freePort(), "the key", ""), join(folder.path, "my key")];
+        writeFileSync(file, key.private, { mode: 0o600 });
+        folder.write(".state/dev@ssh-keys.json", JSON.stringify([{ file }]));
+        await cli("kubeconfig", "--merge");
+
+        await execa("bash", [join(plugin(), "open-tunnel.sh")], { env: { HOME: folder.path, SSH_AUTH_SOCK: "" } });
+
+        assert.ok(await apiAnswers(text, /server: (.*)/.exec(folder.read(".kube/config"))?.[1]));
     });
 
     it("refuses a damaged kubeconfig before the update", async () => {
