@@ -5,8 +5,8 @@ import type { ClusterMachine, Login } from "./cluster";
 import { provideLoginKeys } from "./loginKeys";
 
 const connectSeconds = 5;
-/** What ssh prints if sshd drops the connection before the login, as it does beyond MaxStartups. */
-const throttled = /Connection (closed|reset) by [\da-f.:]+ port/;
+/** All that ssh prints, if anything, when sshd drops the connection before the login, as it does beyond MaxStartups. */
+const throttled = /^(kex_exchange_identification: .*\s*)*$/;
 const longestOutput = 4_000_000;
 
 /** The number of machines that are contacted concurrently. */

@@ -10,7 +10,7 @@ main() {
     ((attempt == 1)) || pause_for_sshd
     output=$(on_machine "base64 --decode | gunzip | sudo --non-interactive timeout --kill-after=10 120 bash -s" \
       3< <(echo "$REMOTE_SCRIPT") 2>&1) && break
-    is_throttled "$output" || break
+    if (($? != 255)) || ! is_throttled "$output"; then break; fi
   done
   echo "$output"
 }

@@ -28,8 +28,10 @@ export function stuckSteps(steps: readonly WaitingStep[], running: number): Wait
 
 /** Whether an error of ssh means that the machine said nothing. A refused login or connection is an answer. */
 export function meansSilence(sshError: string): boolean {
-    // "UNKNOWN port" is all that ssh says if a bastion cannot reach the machine.
-    return /UNKNOWN port|timed out|timeout|not responding|no route to host|is unreachable|host is down/i.test(sshError);
+    // The first two are all that ssh says if a bastion cannot reach the machine.
+    return /stdio forwarding failed|UNKNOWN port|timed out|timeout|not responding|no route to host|is unreachable|host is down/i.test(
+        sshError,
+    );
 }
 
 /** A failure report in the format of prelude.sh, which a machine that is frozen cannot print. */

@@ -32,11 +32,10 @@ on_machine() (
     add_key && add_key && ssh "$@"' bash "${options[@]}" "$LOGIN" "$1" < <(keys_and_input) || exit
 )
 
-# is_throttled OUTPUT: whether sshd dropped the connection before the login, as it does beyond MaxStartups.
-# ssh calls a machine behind a jump host UNKNOWN, and prints the same message if that machine is down.
+# is_throttled OUTPUT: whether ssh failed because sshd dropped the connection at once, as it does beyond MaxStartups.
+# Newer versions of ssh print nothing then. If the machine or the jump host is down, there is a line that says so.
 is_throttled() {
-  local dropped='Connection (closed|reset) by [0-9a-f.:]+ port'
-  [[ $1 =~ $dropped ]]
+  ! grep -qvE '^(kex_exchange_identification: |$)' <<<"$1"
 }
 
 # The pause is random, so that logins that sshd dropped together do not all retry at once.

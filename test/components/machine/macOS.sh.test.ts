@@ -139,10 +139,7 @@ describe("the scripts for the operator's computer, on macOS", () => {
     });
 
     it("ask again after sshd has dropped the login", () => {
-        install(
-            "ssh",
-            '[ -e "$LOG/up" ] || { echo >"$LOG/up"; echo Connection closed by 10.0.0.1 port 22 >&2; exit 255; }; cat',
-        );
+        install("ssh", '[ -e "$LOG/up" ] || { echo >"$LOG/up"; exit 255; }; cat');
 
         assert.equal(run("ask-machine", { REMOTE_SCRIPT: "the question" }).stdout, "the question\n");
     });
@@ -158,8 +155,18 @@ describe("the scripts for the operator's computer, on macOS", () => {
     });
 
     const failures = [
-        { message: "Connection reset by 198.51.100.7 port 22", action: "delete", attempts: 14, status: 0 },
-        { message: "Connection closed by UNKNOWN port 65535", action: "delete", attempts: 3, status: 0 },
+        {
+            message: "kex_exchange_identification: read: Connection reset by peer",
+            action: "delete",
+            attempts: 14,
+            status: 0,
+        },
+        {
+            message: "stdio forwarding failed\nkex_exchange_identification: closed",
+            action: "delete",
+            attempts: 3,
+            status: 0,
+        },
         { message: "No route to host", action: "create", attempts: 3, status: 97 },
         { message: "No route to host", action: "delete", attempts: 3, status: 0 },
         { message: "Permission denied (publickey).", action: "create", attempts: 1, status: 97 },

@@ -26,6 +26,8 @@ describe("a waiting step", () => {
         ["Connection timed out during banner exchange", true],
         ["Timeout, server 10.0.0.1 not responding.", true],
         ["ssh: connect to host 10.0.0.1 port 22: No route to host", true],
+        ["stdio forwarding failed\r\nkex_exchange_identification: Connection closed by remote host", true],
+        ["kex_exchange_identification: read: Connection reset by peer", false],
         ["Connection closed by UNKNOWN port 65535", true],
         ["ssh: connect to host 10.0.0.1 port 22: Connection refused", false],
         ["admin@10.0.0.1: Permission denied (publickey).", false],
