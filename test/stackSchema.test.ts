@@ -45,6 +45,7 @@ describe("stack.schema.json", () => {
         ["pulumi:tags: {team: a}", true],
         ["pulumi-kubeadm:workerNode: 3", false],
         ["workerNodes: many", false],
+        ["hosts: {worker-1: {ip: 10.0.0.1}}", false],
         ["platform: gcp", false],
         ["rotation: trust", false],
         ["rotation: {version: 2, phase: begin}", false],

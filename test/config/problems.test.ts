@@ -22,6 +22,8 @@ describe("several mistakes are reported together", () => {
         ],
         [{ kubeconfigs: { A: { days: 0 } } }, /role is missing.*\n.*days.*\n.*"A"/],
         [{ platform: "x", hosts: "x", kubeletExtraArgs: { z: 1 } }, /^platform.*\nhosts.*\nkubeletExtraArgs/],
+        [{ hosts: { a: { port: "x" } } }, /address is missing.*\n.*hostKey is missing.*\n.*port/],
+        [{ awsMachines: { a: { disk: "x", spot: "y" } } }, /a: disk.*\n.*a: spot/],
         [{ dnsUpstreams: ["a", "b"] }, /"a".*\n.*"b"/],
         [{ software: { runc: "x", helm: "y" } }, /runc.*\n.*helm/],
         [{ kubelet: { featureGates: { Abc: true, Xyz: true } } }, /Abc.*Xyz/],

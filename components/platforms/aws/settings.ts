@@ -1,9 +1,10 @@
 import type { Keys } from "../../../config/key";
+import { objectOf, refine } from "../../../config/values/objects";
 import {
     host as hostName,
     mapOf,
-    mapWith,
     oneOf,
+    readEach,
     type Reader,
     text,
     textList,
@@ -62,52 +63,50 @@ export interface AwsBastionSettings {
  */
 export type AwsAddon = "cloud-controller" | "ecr" | "ebs-csi";
 
-const bastionFields = ["host", "user", "hostKey", "from"] as const;
+const vpcFields = objectOf("a VPC has", {
+    cidr: text,
+    nat: oneOf(["zonal", "single"]),
+    id: text,
+    privateSubnets: textList,
+    publicSubnets: textList,
+});
 
 /** Parses `awsVpc`: a VPC to create, or an existing one. */
-export const awsVpc: Reader<AwsVpc> = (value) => {
-    const fields = ["cidr", "nat", "id", "privateSubnets", "publicSubnets"];
-    const { cidr, nat, id, privateSubnets, publicSubnets } = mapWith("a VPC has", fields, value);
+export const awsVpc: Reader<AwsVpc> = refine(vpcFields, ({ cidr, nat, id, privateSubnets, publicSubnets }): AwsVpc => {
     if (id === undefined) {
         if (privateSubnets !== undefined || publicSubnets !== undefined) {
             throw new Error("privateSubnets and publicSubnets require an existing VPC; set `id`, or remove both lists");
         }
-        return {
-            cidr: cidr === undefined ? vpcExample : text(cidr),
-            nat: nat === undefined ? "zonal" : oneOf(["zonal", "single"])(nat),
-        };
+        return { cidr: cidr ?? vpcExample, nat: nat ?? "zonal" };
     }
     if (cidr !== undefined || nat !== undefined) {
         throw new Error("`cidr` and `nat` apply only to a new VPC; remove them, or remove `id`");
     }
-    return {
-        id: text(id),
-        privateSubnets: privateSubnets === undefined ? [] : textList(privateSubnets),
-        publicSubnets: publicSubnets === undefined ? [] : textList(publicSubnets),
-    };
-};
-
-/** Parses `awsMachines`: instance settings by pool name. */
-export const awsMachines: Reader<Readonly<Record<string, AwsMachineSettings>>> = mapOf((value) => {
-    const { type, disk, spot } = mapWith("the valid fields are", ["type", "disk", "spot"], value);
-    return {
-        ...(type === undefined ? {} : { type: text(type) }),
-        ...(disk === undefined ? {} : { disk: wholeNumber(disk) }),
-        spot: spot === undefined ? false : trueOrFalse(text(spot)),
-    };
+    return { id, privateSubnets: privateSubnets ?? [], publicSubnets: publicSubnets ?? [] };
 });
 
-export const awsBastion: Reader<AwsBastionSettings> = (value) => {
-    const given = mapWith("the required fields are", bastionFields, value);
-    const own = (field: (typeof bastionFields)[number]): string => {
-        const value = given[field];
-        if (value === undefined) {
-            throw new Error(`${field} is missing; the required fields are ${bastionFields.join(", ")}`);
-        }
-        return text(value).trim();
-    };
-    return { host: hostName(own("host")), user: own("user"), hostKey: hostKeyOf(own("hostKey")), from: own("from") };
-};
+/** Parses `awsMachines`: instance settings by pool name. */
+export const awsMachines: Reader<Readonly<Record<string, AwsMachineSettings>>> = mapOf(
+    refine(
+        objectOf("the valid fields are", { type: text, disk: wholeNumber, spot: trueOrFalse }),
+        ({ type, disk, spot = false }) => ({
+            ...(type === undefined ? {} : { type }),
+            ...(disk === undefined ? {} : { disk }),
+            spot,
+        }),
+    ),
+);
+
+const bastionHint = "the required fields are host, user, hostKey, from";
+
+export const awsBastion: Reader<AwsBastionSettings> = refine(
+    objectOf(
+        "the required fields are",
+        { host: hostName, user: word, hostKey: refine(word, hostKeyOf), from: word },
+        { host: bastionHint, user: bastionHint, hostKey: bastionHint, from: bastionHint },
+    ),
+    ({ host, user, hostKey, from }) => ({ host, user, hostKey, from }),
+);
 
 /** The config keys of platform `aws`. */
 export const awsKeys = {
@@ -183,7 +182,7 @@ export const awsKeys = {
      */
     awsAddons: {
         type: "list",
-        read: (value) => textList(value).map((name) => oneOf(["cloud-controller", "ecr", "ebs-csi"])(name)),
+        read: (value) => readEach(textList(value), oneOf(["cloud-controller", "ecr", "ebs-csi"])),
         default: [],
         example: "[cloud-controller, ecr, ebs-csi]",
         fixed: "sets kubelet flags that a node needs when it first joins",

@@ -1,11 +1,10 @@
 import type { Keys } from "../../../config/key";
+import { objectOf, refine } from "../../../config/values/objects";
 import {
     host as hostName,
     mapOf,
-    mapWith,
     messageOf,
     oneOf,
-    readItem,
     type Reader,
     text,
     trueOrFalse,
@@ -33,58 +32,41 @@ export interface HostSettings {
     readonly identity?: string;
 }
 
-const fields = ["address", "host", "port", "user", "hostKey", "identity", "ipv6Address"];
 /** An example entry of `hosts`, for error messages. */
 export const hostExample = "{address: 10.0.0.11, hostKey: ssh-ed25519 AAAA...}";
 
+const loginFields = { host: hostName, port: wholeNumber, user: word, hostKey: refine(text, hostKeyOf) };
+
+const machine = objectOf(
+    "a machine has",
+    { address: word, ...loginFields, identity: word, ipv6Address: readIpv6 },
+    { address: `for example ${hostExample}`, hostKey: `for example ${hostExample}` },
+);
+
 /** Parses the config key `hosts`, which maps machine names such as worker-1 to addresses and SSH settings. */
-const hosts: Reader<Readonly<Record<string, HostSettings>>> = mapOf((value) => {
-    const {
+const hosts: Reader<Readonly<Record<string, HostSettings>>> = mapOf(
+    refine(machine, ({ address, ipv6Address = "", user = "root", hostKey, identity = "", ...hostAndPort }) => ({
         address,
-        ipv6Address = "",
-        host,
-        port,
+        ...(ipv6Address === "" ? {} : { ipv6Address }),
+        ...hostAndPort,
         user,
         hostKey,
-        identity = "",
-    } = mapWith("a machine has", fields, value);
-    if (address === undefined || hostKey === undefined) {
-        throw new Error(`${address === undefined ? "address" : "hostKey"} is missing; for example ${hostExample}`);
-    }
-    const server = readItem("identity", identity, word).replace(/\s+/g, " ");
-    return {
-        address: readItem("address", address, word),
-        ...(ipv6Address === "" ? {} : { ipv6Address: readItem("ipv6Address", ipv6Address, readIpv6) }),
-        ...(host === undefined ? {} : { host: readItem("host", host, hostName) }),
-        ...(port === undefined ? {} : { port: readItem("port", port, wholeNumber) }),
-        user: user === undefined ? "root" : readItem("user", user, word),
-        hostKey: readItem("hostKey", hostKey, (key) => hostKeyOf(text(key))),
-        ...(server === "" ? {} : { identity: server }),
-    };
-});
+        ...(identity === "" ? {} : { identity: identity.replace(/\s+/g, " ") }),
+    })),
+);
 
 /** The user's own SSH jump host. The stack never changes it. */
 export type JumpHost = Required<Pick<HostSettings, "host" | "port" | "user" | "hostKey">>;
 
 const jumpHostExample = "{host: jump.example.com, user: ops, hostKey: ssh-ed25519 AAAA}";
 
-const jumpHost: Reader<JumpHost> = (value) => {
-    const {
-        host,
-        port = 22,
-        user = "root",
-        hostKey,
-    } = mapWith("a jump host has", ["host", "port", "user", "hostKey"], value);
-    if (host === undefined || hostKey === undefined) {
-        throw new Error(`${host === undefined ? "host" : "hostKey"} is missing; for example ${jumpHostExample}`);
-    }
-    return {
-        host: readItem("host", host, hostName),
-        port: readItem("port", port, wholeNumber),
-        user: readItem("user", user, word),
-        hostKey: readItem("hostKey", hostKey, (key) => hostKeyOf(text(key))),
-    };
-};
+const jumpHost: Reader<JumpHost> = refine(
+    objectOf("a jump host has", loginFields, {
+        host: `for example ${jumpHostExample}`,
+        hostKey: `for example ${jumpHostExample}`,
+    }),
+    ({ host, port = 22, user = "root", hostKey }) => ({ host, port, user, hostKey }),
+);
 
 const bastion: Reader<"load-balancer" | "admin"> = (value) => {
     try {

@@ -139,7 +139,7 @@ describe("the configuration keys of platform aws", () => {
         },
         {
             title: "a bastion with a missing field",
-            given: { ...withBastion, awsBastion: { host: "bastion.example.com", user: "admin" } },
+            given: { ...withBastion, awsBastion: { from: "sg-0a1b2c3d", host: "bastion.example.com", user: "admin" } },
             expected: ["awsBastion: hostKey is missing; the required fields are host, user, hostKey, from"],
         },
         {
