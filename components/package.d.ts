@@ -374,8 +374,7 @@ export interface KubeadmClusterArgs {
      */
     virtualAddress?: pulumi.Input<string>;
     /**
-     * SSH private key for all machines in `hosts`. Set it with `npm run pulumi -- config set --secret hostsKey <
-     * FILE`.
+     * SSH private key for all machines in `hosts`. Set it with `pulumi config set --secret hostsKey < FILE`.
      */
     hostsKey?: pulumi.Input<string>;
     /**

@@ -15,10 +15,10 @@ export function assignRoles(servers: readonly Server[], count?: number): { membe
     const nodes = [...new Set([...having("control-plane"), ...servers])].filter((server) => !etcd.includes(server));
     const controlPlaneNodes = count ?? (having("control-plane").length || (nodes.length < 3 ? 1 : 3));
     const [controlPlanes, workers] = [nodes.slice(0, controlPlaneNodes), nodes.slice(controlPlaneNodes)];
+    // Without workers this is the default, but then the first worker would taint all control planes.
     const areAlsoWorkers =
-        workers.length > 0 &&
-        having("control-plane").length > 0 &&
-        controlPlanes.every(({ roles }) => roles?.includes("worker"));
+        workers.length === 0 ||
+        (having("control-plane").length > 0 && controlPlanes.every(({ roles }) => roles?.includes("worker")));
     return {
         members: [...named("control-plane", controlPlanes), ...named("worker", workers), ...named("etcd", etcd)],
         settings: {

@@ -3,7 +3,6 @@ import { projectName } from "../../../config/projectName";
 import type { Settings } from "./settings";
 
 const comments: Readonly<Record<string, string>> = {
-    workerNodes: "Without workers, the control planes run your pods.",
     controlPlaneTaints: "With no taint, the control planes run your pods too.",
     virtualAddress: "The API server's address, which moves between the control planes.",
     controlPlaneEndpoint: "Where the nodes and kubectl reach the API server. It cannot be changed later.",

@@ -145,7 +145,7 @@ export const awsKeys = {
         absent: "none",
         example: "{host: 203.0.113.9, user: admin, hostKey: ssh-ed25519 AAAA, from: sg-0a1b2c3d}",
     },
-    /** SSH private key for `awsBastion`. Set it with `npm run pulumi -- config set --secret awsBastionKey < FILE`. */
+    /** SSH private key for `awsBastion`. Set it with `pulumi config set --secret awsBastionKey < FILE`. */
     awsBastionKey: {
         type: "text",
         read: privateKey,

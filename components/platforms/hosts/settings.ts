@@ -95,7 +95,7 @@ export const hostsKeys = {
      */
     virtualAddress: { type: "IPv4 address", read: word, absent: "none", example: "10.0.0.10" },
     /**
-     * SSH private key for all machines in `hosts`. Set it with `npm run pulumi -- config set --secret hostsKey < FILE`.
+     * SSH private key for all machines in `hosts`. Set it with `pulumi config set --secret hostsKey < FILE`.
      */
     hostsKey: { type: "text", read: privateKey, absent: "none", secret: true },
     /**

@@ -19,6 +19,7 @@ describe("init's roles", () => {
             assert.deepEqual(assignRoles(servers, asked).settings, {
                 controlPlaneNodes,
                 workerNodes: length - controlPlaneNodes,
+                ...(length === controlPlaneNodes && { controlPlaneTaints: [] }),
             });
         });
     }
