@@ -6,7 +6,7 @@ import { provideLoginKeys } from "./loginKeys";
 
 const connectSeconds = 5;
 /** All that ssh prints, if anything, when sshd drops the connection before the login, as it does beyond MaxStartups. */
-const throttled = /^(kex_exchange_identification: .*\s*)*$/;
+const throttled = /^((kex_exchange_identification:|Connection (closed|reset) by) .*\r?\n)*$/;
 const longestOutput = 4_000_000;
 
 /** The number of machines that are contacted concurrently. */
