@@ -1,5 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import { execa } from "execa";
+import pLimit from "p-limit";
 import { requireAgent } from "../../components/machine/sshAgent";
 import type { ClusterMachine, Login } from "./cluster";
 import { provideLoginKeys } from "./loginKeys";
@@ -7,6 +8,7 @@ import { provideLoginKeys } from "./loginKeys";
 const connectSeconds = 5;
 /** All that ssh prints, if anything, when sshd drops the connection before the login, as it does beyond MaxStartups. */
 const throttled = /^((kex_exchange_identification:|Connection (closed|reset) by) .*\r?\n)*$/;
+const retries = pLimit(4);
 const longestOutput = 4_000_000;
 
 /** The number of machines that are contacted concurrently. */
@@ -90,13 +92,19 @@ export const sshIsMissing = "ssh is missing; install the OpenSSH client";
 
 /** Runs a command as root on a machine, over SSH. Returns failures instead of throwing. */
 export async function runAsRoot(machine: SshTarget, job: Job): Promise<SshResult> {
-    for (let attempt = 1; ; attempt += 1) {
-        const result = await runOnce(machine, job);
-        if (attempt === 8 || result.code !== 255 || result.stdout !== "" || !throttled.test(result.stderr)) {
-            return result;
+    const hasJumpHost = machine.ssh.some((argument) => argument.startsWith("ProxyCommand="));
+    let timeouts = 0;
+    let result = await runOnce(machine, job);
+    for (let attempt = 1; attempt < 8 && result.code === 255 && result.stdout === ""; attempt += 1) {
+        // A small jump host may be too slow for many logins at once. A frozen machine looks the same, so retry once.
+        const isSlow = hasJumpHost && result.stderr.includes("timed out during banner exchange") && ++timeouts === 1;
+        if (!isSlow && !throttled.test(result.stderr)) {
+            break;
         }
         await setTimeout(attempt * 500 * Math.random());
+        result = await retries(() => runOnce(machine, job));
     }
+    return result;
 }
 
 async function runOnce(machine: SshTarget, job: Job): Promise<SshResult> {

@@ -25,6 +25,7 @@ describe("a command whose first login fails", () => {
     for (const [cause, message, code] of [
         ["sshd is busy", "kex_exchange_identification: read: Connection reset by peer\r\n", 0],
         ["the jump host is busy", `${closed}Connection closed by 10.0.0.5 port 22\r\n${closed}`, 0],
+        ["the jump host is slow", "Connection timed out during banner exchange\r\n", 0],
         ["the machine is down", `stdio forwarding failed\r\n${closed}`, 255],
         ["the jump host rejects the key", `ops@10.0.0.5: Permission denied (publickey).\r\n${closed}`, 255],
     ] as const) {
@@ -35,7 +36,10 @@ describe("a command whose first login fails", () => {
                 `#!/bin/sh\n[ ! -e tried ] || exit 0\n: >tried; printf '${message}' >&2; exit 255`,
             );
 
-            const result = await runAsRoot({ ssh: [], keyFolder }, { command: "true", input: "", limitSeconds: 60 });
+            const result = await runAsRoot(
+                { ssh: ["ProxyCommand=ssh"], keyFolder },
+                { command: "true", input: "", limitSeconds: 60 },
+            );
 
             assert.equal(result.code, code);
         });
