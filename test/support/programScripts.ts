@@ -6,7 +6,7 @@ const project = join(__dirname, "../..");
 const sourceFolders = ["components", "cli"];
 
 /** These run by themselves on the operator's computer, without the prelude; they are not sent to a machine. */
-const standalone = ["cli/commands/backup/drill.sh", "cli/stack/kubeconfig/open-tunnel.sh"];
+const standalone = ["cli/commands/backup/drill.sh", "cli/stack/askpass.sh", "cli/stack/kubeconfig/open-tunnel.sh"];
 
 /** The path of every script by its file name, which is unique. */
 const paths: ReadonlyMap<string, string> = new Map(
