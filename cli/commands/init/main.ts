@@ -2,8 +2,9 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, relative } from "node:path";
 import { isDnsLabel, repeated } from "../../../base/names";
 import { throwAll } from "../../../base/problems";
-import { rawValue, readKeys } from "../../../config/readKeys";
+import { isKey, rawValue, readKeys } from "../../../config/readKeys";
 import { messageOf } from "../../../config/values/readers";
+import { configWarnings } from "../../../config/warnings";
 import { passphraseProblem } from "../../setup/checks/passphrase";
 import { readStackFile } from "../../setup/checks/stackFile";
 import { type LoginKey, saveLoginKeys } from "../../stack/loginKeys";
@@ -123,11 +124,15 @@ function warn(text: string): void {
     console.error(`warning: ${text}`);
 }
 
-async function report(stack: Stack, { servers }: Draft, files: readonly string[]): Promise<void> {
+async function report(stack: Stack, { servers, settings }: Draft, files: readonly string[]): Promise<void> {
     const width = Math.max(...servers.map(({ label }) => label.length));
     for (const { name, label, address = "", facts } of servers) {
         const size = `${facts.cpus} CPU, ${(facts.memoryMebibytes / 1024).toFixed(1)} GiB`;
         console.log(`  ${label.padEnd(width)}  ${name.padEnd(15)}  ${address.padEnd(15)}  ${size}`);
+    }
+    const { config } = readStackFile(stack.name, renderStackFile(settings));
+    if (config !== undefined) {
+        configWarnings(config, Object.keys(settings).filter(isKey)).forEach(warn);
     }
     const passphrase = passphraseProblem(stack, true);
     if (passphrase !== undefined) {

@@ -58,7 +58,7 @@ export function planHosts(seen: readonly SeenServer[], jump: Login | undefined, 
     for (const { label } of withCgroupV1) {
         (given.allowCgroupV1 === false ? problems : warnings).add(
             label,
-            "uses the deprecated cgroup v1, so the stack needs allowCgroupV1: true; better boot with cgroup v2",
+            `cgroup v1 is deprecated, and ${given.allowCgroupV1 === false ? "needs" : "the stack gets"} allowCgroupV1: true; boot with cgroup v2 if you can`,
         );
     }
     const settings = {

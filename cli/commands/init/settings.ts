@@ -1,4 +1,4 @@
-import { isScalar, parseDocument } from "yaml";
+import { isCollection, isScalar, parseDocument } from "yaml";
 import { stripProjectPrefix } from "../../../config/misread";
 import { projectName } from "../../../config/projectName";
 import { rawValue, secretKeys } from "../../../config/readKeys";
@@ -14,8 +14,20 @@ export interface InitOptions {
     readonly set?: readonly string[];
 }
 
-/** Values of a stack file, as plain values or YAML nodes. Only the keys of other namespaces have a prefix. */
+/** Values of a stack file. Only the keys of other namespaces have a prefix. */
 export type Settings = Readonly<Record<string, unknown>>;
+
+/** A list or map of `--set`. It is written as typed, so that 0644 or `no` mean what they mean in a stack file. */
+export class TypedYaml {
+    constructor(
+        readonly text: string,
+        private readonly value: unknown,
+    ) {}
+
+    toJSON(): unknown {
+        return this.value;
+    }
+}
 
 /** The keys that follow from the other arguments. */
 const derivedKeys = {
@@ -55,15 +67,16 @@ export function givenSettings(options: InitOptions): { given: Settings; problems
     return { given: Object.fromEntries(given), problems };
 }
 
-/** Lists and maps stay YAML nodes, and 1.10 stays text, so that they reach the stack file as they were typed. */
+/** Text that YAML would change, such as 1.10, stays text. Undefined if the value cannot be read. */
 function parseValue(text: string): unknown {
-    const { contents, errors } = parseDocument(text);
-    if (text.trim() === "" || (errors.length > 0 && /^\s*[[{"']/.test(text))) {
-        return undefined;
+    const document = parseDocument(text);
+    const { contents, errors } = document;
+    if (text.trim() === "" || errors.length > 0) {
+        return /^\s*([[{"']|$)/.test(text) ? undefined : text;
     }
-    if (isScalar(contents) && errors.length === 0) {
+    if (isScalar(contents)) {
         const { type, value } = contents;
-        return type !== "PLAIN" || (value !== null && rawValue(value) === text) ? value : text;
+        return type !== "PLAIN" || rawValue(value) === text ? value : text;
     }
-    return errors.length > 0 || text.startsWith("*") ? text : (contents ?? text);
+    return isCollection(contents) ? new TypedYaml(text, document.toJS()) : text;
 }

@@ -1,6 +1,6 @@
-import { Document, isNode, Pair, Scalar, YAMLMap } from "yaml";
+import { Document, isNode } from "yaml";
 import { projectName } from "../../../config/projectName";
-import type { Settings } from "./settings";
+import { type Settings, TypedYaml } from "./settings";
 
 const comments: Readonly<Record<string, string>> = {
     controlPlaneTaints: "With no taint, the control planes run your pods too.",
@@ -22,19 +22,29 @@ export function renderStackFile(
     schema = "",
     labels: Readonly<Record<string, string>> = {},
 ): string {
-    const config = new YAMLMap();
-    const document = new Document({ config }, { compat: "yaml-1.1" });
-    for (const [name, value] of Object.entries(settings)) {
-        const key = new Scalar(name.includes(":") ? name : `${projectName}:${name}`);
-        key.commentBefore = Object.hasOwn(comments, name) ? ` ${comments[name] ?? ""}` : null;
-        config.add(new Pair(key, isNode(value) ? value : document.createNode(value, { flow: Array.isArray(value) })));
+    const entries = Object.entries(settings).flatMap(([name, value]) => [
+        ...(Object.hasOwn(comments, name) ? [`# ${comments[name] ?? ""}`] : []),
+        renderEntry(name.includes(":") ? name : `${projectName}:${name}`, value, name === "hosts" ? labels : {}),
+    ]);
+    return `# yaml-language-server: $schema=${schema}\nconfig:\n${indent(entries.join("\n"))}\n`;
+}
+
+function renderEntry(key: string, value: unknown, labels: Readonly<Record<string, string>>): string {
+    if (value instanceof TypedYaml) {
+        const text = value.text.replace(/^---\s*\n/m, "");
+        return /^[[{].*$/.test(text) ? `${key}: ${text}` : `${key}:\n${indent(text)}`;
     }
+    const document = new Document({}, { compat: "yaml-1.1" });
+    document.set(key, document.createNode(value, { flow: Array.isArray(value) }));
     for (const [name, label] of Object.entries(labels)) {
-        const address = config.getIn([`${projectName}:hosts`, name, "address"], true);
+        const address = document.getIn([key, name, "address"], true);
         if (isNode(address)) {
             address.comment = ` ${label}`;
         }
     }
-    const text = document.toString({ lineWidth: 0, flowCollectionPadding: false });
-    return `# yaml-language-server: $schema=${schema}\n${text}`;
+    return document.toString({ lineWidth: 0, flowCollectionPadding: false }).replace(/\n$/, "");
+}
+
+function indent(text: string): string {
+    return text.replaceAll(/^(?=.)/gm, "  ");
 }

@@ -30,10 +30,11 @@ describe("init --set", () => {
         ["hardened=true", "pulumi-kubeadm:hardened: true"],
         ["pulumi-kubeadm:kubernetesVersion=1.40", 'pulumi-kubeadm:kubernetesVersion: "1.40"'],
         ["clusterName=no", 'pulumi-kubeadm:clusterName: "no"'],
-        ["workerLabels={tag: 1.10}", "pulumi-kubeadm:workerLabels: {tag: 1.10}"],
+        ["workerLabels={a: 1.10, b: 010, c: no}", "pulumi-kubeadm:workerLabels: {a: 1.10, b: 010, c: no}"],
+        ["workerLabels=a: b\nc: d", "  c: d"],
         ["aws:profile=a=b #c", 'aws:profile: "a=b #c"'],
     ] as const) {
-        it(`writes ${assignment} as it is meant`, () => {
+        it(`writes ${JSON.stringify(assignment)} as it is meant`, () => {
             assert.equal(
                 renderStackFile(givenSettings({ set: [assignment] }).given)
                     .split("\n")

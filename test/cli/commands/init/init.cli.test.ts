@@ -128,8 +128,9 @@ describe("init, with the real ssh", () => {
         writeIn(folder, "project/.gitignore", "node_modules/");
         writeIn(folder, "project/package.json", '{"scripts": {"status": "mine"}}');
 
-        await cli("init prod --aws ca-central-1", 0);
+        const output = await cli("init prod --aws ca-central-1 --set etcdNodes=5", 0);
 
+        assert.match(output, /^warning: etcdNodes/m);
         assert.match(await cli("init prod --aws eu-west-1", 1), /Pulumi.prod.yaml exists/);
         assert.deepEqual([config().awsZones.at(-1), config().awsAllowedCidrs], ["ca-central-1d", ["203.0.113.7/32"]]);
         assert.deepEqual([read("project/main.js"), read("project/.gitignore")], ["mine", "node_modules/\n.state/\n"]);
