@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, rmSync } from "node:fs";
-import type { Socket } from "node:net";
+import { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { packageRoot } from "../../base/packageRoot";
@@ -75,8 +75,9 @@ function startAgent(): string {
         detached: true,
     });
     watcher.unref();
-    // A child's pipes are sockets.
-    (watcher.stdin as Socket).unref();
+    if (watcher.stdin instanceof Socket) {
+        watcher.stdin.unref();
+    }
     return folder;
 }
 
