@@ -24,9 +24,10 @@ export default tseslint.config(
             "@typescript-eslint/restrict-template-expressions": ["error", { allowNumber: true, allowBoolean: true }],
         },
     },
-    // These programs have their own dependencies, which are not installed here. `pulumi up` type-checks them.
+    // These programs have their own dependencies, which are not installed here. `pulumi up` or
+    // scripts/check-examples.sh type-checks them.
     {
-        files: ["examples/app/index.ts", "test/e2e/support/ownProgram/*.ts"],
+        files: ["examples/app/index.ts", "examples/clouds/*.ts", "test/e2e/support/ownProgram/*.ts"],
         ...tseslint.configs.disableTypeChecked,
     },
 );

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { withManualPaths } from "./manual";
 
 /**
  * An error that lists several validation problems. `subject` names what was validated. Pulumi prints this error without
@@ -10,7 +11,7 @@ export class ProblemsError extends pulumi.RunError {
         readonly problems: readonly string[],
     ) {
         const count = problems.length === 1 ? "1 problem" : `${problems.length} problems`;
-        super([`${subject} has ${count}:`, ...problems].join("\n  "));
+        super(withManualPaths([`${subject} has ${count}:`, ...problems].join("\n  ")));
     }
 }
 

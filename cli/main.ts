@@ -82,7 +82,8 @@ function createProgram(): Command {
                 .action(() => program.error(`error: unknown command '${name}'; ${text}`));
         }
     }
-    return program.addHelpText("after", "\nExample:\n  pulumi-kubeadm status --stack prod");
+    const manual = `Manual, with the pages that messages cite:\n  ${join(packageRoot, "docs", "README.md")}`;
+    return program.addHelpText("after", `\nExample:\n  pulumi-kubeadm status --stack prod\n\n${manual}`);
 }
 
 function addStackOptions(command: Command): void {

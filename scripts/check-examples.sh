@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Type-checks the programs in docs/clouds against this project's npm tarball.
+# Type-checks the programs in examples/clouds against this project's npm tarball.
 # Their cloud SDKs are installed in a temporary folder. If they were in this project's node_modules, Pulumi would
 # download their plugins for every cluster.
 set -o errexit -o nounset -o pipefail
@@ -7,11 +7,7 @@ set -o errexit -o nounset -o pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 folder=$(mktemp --directory)
 trap 'rm --recursive --force "$folder"' EXIT
-cp test/clouds/* "$folder"
-for page in docs/clouds/*.md; do
-  # shellcheck disable=SC2016 # Markdown code fences
-  sed --quiet '/^```ts$/,/^```$/ { /^```/!p }' "$page" >"$folder/$(basename "$page" .md).ts"
-done
+cp examples/clouds/*.{ts,json} "$folder"
 package=$(npm pack --silent --pack-destination "$folder")
 cd "$folder"
 npm install --ignore-scripts --no-audit --no-fund --loglevel error "./$package"

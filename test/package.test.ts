@@ -3,7 +3,7 @@ import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { text as readAll } from "node:stream/consumers";
 import { parse } from "yaml";
 import * as library from "../components";
@@ -56,7 +56,7 @@ describe("the package", () => {
         assert.equal(readFileSync(join(root, "components/package.d.ts"), "utf8"), declarations());
     });
 
-    it("has all files that the program and the CLI read, and no tests or documents", () => {
+    it("has all files that the program and the CLI read, and no tests", () => {
         const needed = ["base", "cli", "components", "config", "offline", "policy", "scripts"].flatMap((part) =>
             readdirSync(join(root, part), { recursive: true, encoding: "utf8" })
                 .filter((file) => /\.(ts|js|sh)$|Dockerfile$|go\.(mod|sum)$/.test(file))
@@ -64,11 +64,11 @@ describe("the package", () => {
         );
 
         assert.deepEqual(
-            needed.filter((file) => !sources.includes(file)),
+            [...needed, "stack.schema.json"].filter((file) => !sources.includes(file)),
             [],
         );
         assert.deepEqual(
-            sources.filter((path) => /^(test|docs|dist|node_modules|\.state)\/|^package-lock/.test(path)),
+            sources.filter((path) => /^(test|dist|node_modules|\.state)\/|^package-lock/.test(path)),
             [],
         );
     });
@@ -84,6 +84,18 @@ describe("the package", () => {
         });
 
         itWorksIn(() => project);
+
+        it("has a CLI whose help and errors name pages that can be opened", () => {
+            const bin = join(installedIn(project), "cli/bin.js");
+            cpSync(join(root, "examples/cluster/Pulumi.yaml"), join(project, "Pulumi.yaml"));
+            const pageIn = (text: string): string =>
+                readFileSync(resolve(project, /\S+\.md/.exec(text)?.[0] ?? assert.fail(text)), "utf8");
+
+            const refused = spawnSync(process.execPath, [bin, "pulumi", "stack", "rename", "b"], { cwd: project });
+
+            assert.match(pageIn(String(refused.stderr)), /^## Rename a stack/m);
+            assert.match(pageIn(node(project, bin, "--help")), /^# Manual/);
+        });
 
         it("has bundles that require only declared dependencies", () => {
             const dist = join(installedIn(project), "dist");

@@ -8,7 +8,8 @@ export interface Cost {
 type Row = readonly [seconds: number, downloadMegabytes: number, diskMegabytes: number];
 
 const costs = new Map<string, Row>([
-    // Tasks that build software from source, in offline mode. Their times add up to those in docs/measurements.md.
+    // Tasks that build software from source, in offline mode. Their times add up to those in
+    // docs/contributing/benchmarks.md.
     ["pulumi", [330, 350, 3500]],
     ["language-nodejs", [40, 20, 300]],
     ["providers", [120, 120, 1700]],

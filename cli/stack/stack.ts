@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, realpathSync, writeFileSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
 import { parseDocument } from "yaml";
+import { withManualPaths } from "../../base/manual";
 import { packageRoot } from "../../base/packageRoot";
 import { projectName } from "../../config/projectName";
 import { makePrivateFolder, readIfPresent, variable } from "./files";
@@ -121,8 +122,12 @@ export function stackNames({ file }: Stack): string[] {
     return files.flatMap((name) => (extname(name) === extname(file) && /^Pulumi\.(.+)\.ya?ml$/.exec(name)?.[1]) || []);
 }
 
-/** Adapts a message for a user's own Pulumi project, which lacks our npm scripts: `npm start` becomes `pulumi up`. */
-export function inProjectTerms({ isProgram }: Pick<Stack, "isProgram">, text: string): string {
+/**
+ * Adapts a message to the project. Cited pages get their paths there. A user's own Pulumi project lacks our npm
+ * scripts, so `npm start` becomes `pulumi up`.
+ */
+export function inProjectTerms({ isProgram }: Pick<Stack, "isProgram">, message: string): string {
+    const text = withManualPaths(message);
     return isProgram
         ? text
         : text

@@ -15,7 +15,7 @@ function main([version = "", constantsFile = ""]: readonly string[]): void {
         edit(
             "docs/tasks/upgrade.md",
             /^(?=\| 1\.\d+ )/m,
-            `| ${minor} | ${minor}.0 | no | ${record.endOfLife} (expected) |\n`,
+            `| ${minor} | ${minor}.0 | ${record.endOfLife} (expected) |\n`,
         );
     } else if (minor === minorOf(defaultKubernetes) && compareVersions(version, defaultKubernetes) > 0) {
         edit("base/kubernetes.ts", /(?<=defaultKubernetes = ")[^"]+/, version);

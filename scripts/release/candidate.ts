@@ -25,7 +25,7 @@ export interface Candidate {
     /** The remote `origin`, or else the first remote. */
     readonly remote: { readonly name: string; readonly url: string } | undefined;
     readonly tracked: readonly string[];
-    /** The paths listed in the `main`, `types` and `files` fields of package.json. */
+    /** The paths listed in the `main`, `types` and `files` fields of package.json. `!FOLDER` excludes a folder. */
     readonly promised: readonly string[];
     /** The groups of e2e scenarios that have not passed with the current source files. */
     readonly untested: readonly string[];

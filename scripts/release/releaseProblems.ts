@@ -3,8 +3,9 @@ import type { Candidate } from "./candidate";
 import { changelogProblems } from "./changelog";
 import { isVersion } from "./version";
 
-/** Paths that must stay out of the tarball: tests, docs, earlier builds, and files that may hold a stack's secrets. */
-const notForUsers = /^(test|docs|examples|dist)\/|(^|\/)(node_modules|\.state)\/|(^|\/)Pulumi\..+\.yaml$|\.test\.ts$/;
+/** Must stay out of the tarball: tests, contributors' pages, earlier builds, and files that may hold secrets. */
+const notForUsers =
+    /^(test|docs\/contributing|dist)\/|(^|\/)(node_modules|\.state)\/|(^|\/)Pulumi\..+\.yaml$|\.test\.ts$/;
 const pathsShown = 5;
 
 /** Lists the problems that block a release. `packed` lists the source files that go into the tarball. */
@@ -48,13 +49,16 @@ function tagProblems({ version, commit, taggedCommit = commit, earlierTags }: Ca
 }
 
 function contentProblems({ tracked, promised }: Candidate, packed: readonly string[]): string[] {
+    const excluded = promised.filter((path) => path.startsWith("!"));
     const needed = new Set(
-        ["README.md", "LICENSE", ...promised].flatMap((path) => {
+        ["README.md", "LICENSE", ...promised.filter((path) => !excluded.includes(path))].flatMap((path) => {
             const inside = tracked.filter((file) => file.startsWith(`${path}/`));
             return inside.length > 0 ? inside : [path];
         }),
     );
-    const missing = [...needed].filter((file) => !packed.includes(file));
+    const missing = [...needed].filter(
+        (file) => !packed.includes(file) && !excluded.some((path) => file.startsWith(`${path.slice(1)}/`)),
+    );
     const needless = packed.filter((file) => notForUsers.test(file));
     // Look for untracked files in the tarball: npm can pack git-ignored files, which `git status` does not show.
     const untracked = packed.filter((file) => !tracked.includes(file) && !needless.includes(file));

@@ -58,7 +58,7 @@ describe("the table of supported versions", () => {
     it("has the first patch and the end of life of each minor", () => {
         const page = readFileSync(join(offline, "..", "docs", "tasks", "upgrade.md"), "utf8");
 
-        const rows = [...page.matchAll(/^\| 1\.\d+ +\| (\S+) +\|.*\| ([\d-]+)/gm)].map((row) => row.slice(1));
+        const rows = [...page.matchAll(/^\| 1\.\d+ +\| (\S+) +\| ([\d-]+)/gm)].map((row) => row.slice(1));
 
         assert.deepEqual(
             rows.reverse(),

@@ -329,15 +329,11 @@ ClusterConfiguration of control-plane-1 to control-plane-3
 ];
 
 describe("the sample review in the docs @ci", () => {
-    for (const [file, title] of [
-        ["README.md", "a flag of the API server @ci"],
-        ["docs/tasks/state.md", "one more worker"],
-        ["docs/tasks/review.md", "one worker less"],
-    ] as const) {
-        it(`matches the complete output, in ${file}`, () => {
+    for (const title of ["a flag of the API server @ci", "one worker less"]) {
+        it(`matches the complete output for ${title}`, () => {
             const { expected } = edits.find((edit) => edit.title === title) ?? assert.fail(title);
 
-            assert.ok(readFileSync(file, "utf8").includes(`\n\`\`\`\n${expected}\`\`\`\n`), expected);
+            assert.ok(readFileSync("docs/tasks/review.md", "utf8").includes(`\n\`\`\`\n${expected}\`\`\`\n`), expected);
         });
     }
 });

@@ -190,7 +190,7 @@ function ingressRules(config: ClusterConfig): string[] {
         ...(loadBalancerAddresses.length > 0
             ? [
                   "loadBalancerAddresses: MetalLB announces addresses with ARP, which an AWS VPC ignores; remove the key, and use " +
-                      "`ingress: traefik` for HTTP and HTTPS, or the AWS Load Balancer Controller (docs/aws-pools.md)",
+                      "`ingress: traefik` for HTTP and HTTPS, or the AWS Load Balancer Controller (docs/aws-controllers.md)",
               ]
             : []),
     ];

@@ -56,7 +56,7 @@ describe("the estimate of progress", () => {
         ],
     ] as const) {
         it(`is within 15% of the documented time of ${script}`, () => {
-            const page = readFileSync(join(packageRoot, "docs", "measurements.md"), "utf8");
+            const page = readFileSync(join(packageRoot, "docs", "contributing", "benchmarks.md"), "utf8");
             const minutes = Number(new RegExp(`^\\| .offline/${script}[^|]+\\| ([\\d.]+) min`, "m").exec(page)?.[1]);
 
             const ratio = costOf(tasks.split(" ")).seconds / 60 / minutes;

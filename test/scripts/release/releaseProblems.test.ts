@@ -7,6 +7,10 @@ const whole = ["LICENSE", "README.md", "base/names.ts", "base/ports.ts", "config
 describe("a release", () => {
     for (const { title, given } of [
         { title: "as the first one", given: {} },
+        {
+            title: "without a folder that package.json excludes",
+            given: { promised: ["base", "!base/notes"], tracked: [...whole, "base/notes/a.md"] },
+        },
         { title: "after older ones", given: { version: "1.10.0", earlierTags: ["v1.9.0", "v0.20.0"] } },
         { title: "after its candidate", given: { earlierTags: ["v1.2.0-rc.1"] } },
         { title: "as a candidate after a beta", given: { version: "1.2.0-rc.1", earlierTags: ["v1.2.0-beta.2"] } },
@@ -56,10 +60,10 @@ describe("a release", () => {
             expected: 'tarball: missing LICENSE, base/ports.ts, config.ts; check "files" in package.json',
         },
         {
-            title: "documents or a stack in the tarball",
-            packed: [...whole, "docs/aws.md", "Pulumi.dev.yaml", ".state/dev/kubeconfig"],
+            title: "a contributors' page or a stack in the tarball",
+            packed: [...whole, "docs/contributing/steps.md", "Pulumi.dev.yaml", ".state/dev/kubeconfig"],
             expected:
-                'tarball: must not contain docs/aws.md, Pulumi.dev.yaml, .state/dev/kubeconfig; check "files" in package.json',
+                'tarball: must not contain docs/contributing/steps.md, Pulumi.dev.yaml, .state/dev/kubeconfig; check "files" in package.json',
         },
         {
             title: "a file in the tarball that git ignores",

@@ -7,7 +7,7 @@ const config = new pulumi.Config();
 const images = config.getObject<Record<string, string>>("images") ?? {};
 const entries = config.requireObject<Record<string, { address: string; hostKey: string }>>("hosts");
 
-/** The options of the pages in docs/clouds, if the stack names a server to rebuild. */
+/** The options of the programs in examples/clouds, if the stack names a server to rebuild. */
 function rolling(name: string): pulumi.CustomResourceOptions {
     const rebuild = config.get("rebuild");
     return rebuild === undefined

@@ -6,7 +6,7 @@ readonly image=$1 cache=$2 network=$3 tap=$4
 
 qemu-img create -q -f qcow2 -F raw -b "$image/disk" disk
 
-# The files that docs/hosts.md tells users to copy.
+# The files that docs/closed-networks.md tells users to copy.
 files=$(mktemp --directory --tmpdir="$cache")
 trap 'rm --recursive --force "$files"' EXIT
 cp --archive --link "$cache"/mirror/{SHA256SUMS,dl.k8s.io,github.com,images} "$files"

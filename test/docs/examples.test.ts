@@ -1,17 +1,16 @@
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { parse, parseAllDocuments, stringify } from "yaml";
-import { packageRoot } from "../base/packageRoot";
-import { readStackFile } from "../cli/setup/checks/stackFile";
-import { hostKeys, hostsOf } from "./support/hosts";
-import { keyPair } from "./support/keyPair";
+import { readStackFile } from "../../cli/setup/checks/stackFile";
+import { configWarnings } from "../../config/warnings";
+import { hostKeys, hostsOf } from "../support/hosts";
+import { keyPair } from "../support/keyPair";
+import { files, pages, textOf } from "./pages";
 
 type Keys = Readonly<Record<string, unknown>>;
 
 const nodes = ["control-plane-1", "control-plane-2", "control-plane-3", "worker-1", "worker-2"];
 const privateKey = keyPair().private;
-const onHosts = { platform: "hosts", hosts: hostsOf(["load-balancer", ...nodes]), hostsKey: privateKey };
+const onHosts = { platform: "hosts", hosts: hostsOf(["load-balancer", ...nodes]), hostsAgent: true };
 const onAws = { platform: "aws", awsZones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"] };
 const inNewVpc = { ...onAws, awsAllowedCidrs: ["203.0.113.7/32"] };
 
@@ -20,7 +19,6 @@ const stacks: Readonly<Record<string, Keys>> = {
     "docs/aws.md": inNewVpc,
     "docs/aws-pools.md": inNewVpc,
     "docs/closed-networks.md": { ...onHosts, httpProxy: "http://proxy.example.com:3128" },
-    "docs/first-cluster.md": onHosts,
     "docs/hosts.md": onHosts,
 };
 
@@ -28,17 +26,15 @@ const stacks: Readonly<Record<string, Keys>> = {
 const exceptions: readonly [RegExp, Keys][] = [
     [/:awsBastion:/, { ...onAws, awsBastionKey: privateKey }],
     [/:cilium/, { ...onHosts, cni: "cilium" }],
-    [/:etcdNodes:|\[etcd-1/, { etcd: "external" }],
     [/s3:\/\//, { ...inNewVpc, etcdSnapshotsLogin: { accessKeyId: "id", secretAccessKey: "secret" } }],
 ];
 
-const docs = readdirSync(join(packageRoot, "docs"), { recursive: true, encoding: "utf8" });
-const pages = ["README.md", "examples/cluster/README.md", ...docs.map((name) => `docs/${name}`)];
-const examples = pages.filter((page) => page.endsWith(".md")).flatMap(examplesOf);
+const jobs = files.filter((file) => /^examples\/ci\/.*\.yaml$/.test(file));
+const examples = [...pages.flatMap(examplesOf), ...jobs.map((page) => ({ page, line: 1, text: textOf(page) }))];
 
 describe("the YAML examples of the manual", () => {
     it("are found", () => {
-        assert.ok(examples.length > 50, `found only ${examples.length}`);
+        assert.ok(examples.length > 35, `found only ${examples.length}`);
     });
 
     for (const { page, line, text } of examples) {
@@ -49,13 +45,12 @@ describe("the YAML examples of the manual", () => {
             );
             if (/^ *(config:$|[\w-]+:\w+:)/m.test(text)) {
                 const stack = exceptions.find(([pattern]) => pattern.test(text))?.[1] ?? stacks[page];
-                const { problems } = readStackFile("dev", pasteInto(stack ?? {}, text));
+                const { problems, config } = readStackFile("dev", pasteInto(stack ?? {}, text));
 
+                assert.deepEqual(config === undefined ? [] : configWarnings(config), []);
                 // Only the test's own secrets are in plain text.
                 assert.deepEqual(
-                    problems.filter(
-                        (problem) => !/^(hostsKey|awsBastionKey|etcdSnapshotsLogin): .*plain/.test(problem),
-                    ),
+                    problems.filter((problem) => !/^(awsBastionKey|etcdSnapshotsLogin): .*plain/.test(problem)),
                     [],
                 );
             }
@@ -64,7 +59,7 @@ describe("the YAML examples of the manual", () => {
 });
 
 function examplesOf(page: string): { page: string; line: number; text: string }[] {
-    const markdown = readFileSync(join(packageRoot, page), "utf8");
+    const markdown = textOf(page);
     return [...markdown.matchAll(/^( *)```ya?ml\n(.*?)^\1```/gms)].map(({ 1: indent = "", 2: block = "", index }) => ({
         page,
         line: markdown.slice(0, index).split("\n").length,
@@ -72,14 +67,10 @@ function examplesOf(page: string): { page: string; line: number; text: string }[
     }));
 }
 
-/** Appends an example to a stack file as text, and fills in the reader's nodes and host keys. */
+/** Appends an example to a stack file as text, and fills in the reader's host keys. */
 function pasteInto(stack: Keys, example: string): string {
     const unused = [...hostKeys];
-    const entries = nodes.map((name, index) => `${name}: { address: 10.0.0.10${index}, hostKey: ssh-ed25519 A... }`);
-    const pasted = example
-        .replace("# and your nodes", entries.join("\n    "))
-        .replace(/^config:\n/, "")
-        .replaceAll(/ssh-ed25519 \w+\.\.\./g, () => unused.pop() ?? "");
+    const pasted = example.replace(/^config:\n/, "").replaceAll(/ssh-ed25519 \w+\.\.\./g, () => unused.pop() ?? "");
     const kept = Object.entries({ clusterName: "dev", ...stack }).filter(
         ([key]) => !(`pulumi-kubeadm:${key}` in (parse(pasted) as Keys)),
     );
