@@ -53,6 +53,7 @@ async function resourcesOf(
     outputs: Readonly<Record<string, unknown>> = {},
 ): Promise<{ resources: readonly RegisteredResource[]; facts: unknown }> {
     const results = awsResults({
+        "command:local:run": () => ({ stdout: "", stderr: "" }),
         "pulumi:pulumi:readStackOutputs": () => ({ outputs }),
         "pulumi:pulumi:readStackResourceOutputs": () => ({ outputs: savedKeys("stack") }),
     });

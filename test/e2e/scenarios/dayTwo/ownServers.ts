@@ -108,6 +108,7 @@ describe("minimal servers behind a jump host, without an admin machine", functio
             grep -rhoP '(secret"?: *"?|auth_pass )\\K[\\w+/]+' /etc/kubernetes/pulumi-kubeadm-encryption /etc/keepalived/keepalived.conf`,
         );
         assert.match(text, /kubelet\[\d+\]/);
+        assert.match(text, /RegisteredNode +node\/control-plane-1/);
         assert.ok(ofState.length > 20 && lines(ofMachine).length > 10);
         assert.deepEqual(found(text, [...ofState, ...lines(ofMachine), password, btoa(password), "PRIVATE KEY"]), []);
         assert.doesNotMatch(text, /\b[a-z0-9]{6}\.[a-z0-9]{16}\b|eyJ[\w-]+\.eyJ/);
