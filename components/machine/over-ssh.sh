@@ -77,7 +77,7 @@ explain_login() {
     if grep -qiE "$pattern" <<<"$seen"; then
       fail "${seen//$'\n'/ }" "$cause" "$repair, then run \`pulumi up\` again"
     fi
-  done < <(known_causes "$user")
+  done < <(known_causes "${user#ssh://}")
   fail "${seen:-nothing}" "either sudo or the login shell of $user did not run the script" \
     "make sure that \`ssh $LOGIN sudo --non-interactive true\` succeeds, then run \`pulumi up\` again"
 }
