@@ -62,7 +62,7 @@ collect_cluster() {
 collect_pods() {
   local file
   for file in /var/log/pods/kube-system_{kube-apiserver,etcd,kube-controller-manager,kube-scheduler}-*/*/*.log \
-    /var/log/pods/{kube-system_{kube-proxy,coredns,node-dns,cilium,metrics-server},kube-flannel_kube-flannel}-*/*/*.log; do
+    /var/log/pods/{kube-system_{kube-proxy,coredns,node-dns,cilium,network-policies,pulumi-kubeadm-metrics-server},kube-flannel_kube-flannel}-*/*/*.log; do
     [[ ! -f $file ]] || collect "pods/${file#*/pods/}" pod_log "$file"
   done
 }

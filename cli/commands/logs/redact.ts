@@ -28,7 +28,7 @@ const patterns = [
     new RegExp(String.raw`(--[\w-]{0,40}${secretWord} +)${value}`, "gi"),
     // After "failed to fetch token:" comes the cause of the error.
     new RegExp(
-        String.raw`((?:${secretWord}|[-_]secret|"secret|\bauth)[\\"']* ?[:=] *)(?!true\b|false\b)(?<!fetch (?:\w+ )?token: *)${value}`,
+        String.raw`((?:${secretWord}|[-_]secret|"secret|\bauth)[\\"']* ?[:=] *)(?!true\b|false\b|(?:PrivateKey|RandomPassword)::)(?<!fetch (?:\w+ )?token: *)${value}`,
         "gi",
     ),
 ];

@@ -41,7 +41,7 @@ apply_objects() {
 wait_for_api() {
   wait_for 300 "the API server behind the load balancer" kubectl get --raw /readyz ||
     fail "the API server does not answer through the load balancer: $LAST_SEEN" \
-      "no control plane is ready, or the load balancer cannot reach them" "look at the load balancer's statistics page"
+      "no control plane is ready, or the load balancer or virtual IP does not lead to one" "run npx pulumi-kubeadm status"
 }
 
 # node_field JSONPATH: prints a field of the Node object of $NODE, or nothing if the Node does not exist.

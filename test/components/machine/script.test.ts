@@ -127,6 +127,7 @@ describe("the scripts of the program", () => {
             "http-proxy.sh",
             "clip-errors.sh",
             "peer-guard.sh",
+            "describe-server.sh",
             "etcd-snapshot.sh",
             "refuse-if-replaced.sh",
             ...Object.values(optionalParts).flat(),

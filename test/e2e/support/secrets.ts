@@ -29,11 +29,11 @@ function secretTexts(value: unknown, isSecret = false): string[] {
 }
 
 /**
- * Public values that the state marks as secret. A connection is marked as a whole, because of its private key.
+ * Public values that the state marks as secret. Connections and `access` are marked as a whole.
  * Triggers are IDs of machines and steps, marked only to shorten the preview.
  */
 function isPublic(key: string): boolean {
-    return ["host", "hostKey", "user", "triggers"].includes(key);
+    return ["host", "hostKey", "user", "mirror", "triggers"].includes(key);
 }
 
 /** Search strings for one secret: parts of the private keys in a script or kubeconfig, or a whole one-line value. */

@@ -36,6 +36,7 @@ describe("redaction", () => {
 
     it("keeps what a report needs", () => {
         const text = `pod="kube-system/etcd-control-plane-1" https://10.0.0.1:2379 image@sha256:${"a1".repeat(32)}
+tls:index/privateKey:PrivateKey::dev-ca random:index/randomPassword:RandomPassword::dev-seed
 secret "web" not found; container ${"b2".repeat(32)}
 --client-cert-auth=true --tls-private-key-file=/etc/kubernetes/pki/apiserver.key failed to fetch token: connection refused`;
 

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { defaultKubernetes } from "../../../../base/kubernetes";
 import { quote } from "../../../../components/machine/script";
+import { writeIn } from "../../../support/writeIn";
 import type { Settings } from "../../support/cluster";
 import { controlPlanes } from "../../support/clusters";
 import { lines, waitFor } from "../../support/command";
@@ -16,6 +17,8 @@ const password = "the-password-of-the-shop";
 const servers = new MinimalServers("e2e-servers", network);
 const { machines } = servers;
 const user = new Newcomer();
+/** The servers of the control planes. */
+const numbers: [number, number, number] = [11, 12, 13];
 
 describe("minimal servers behind a jump host, without an admin machine", function () {
     this.bail(true);
@@ -23,7 +26,7 @@ describe("minimal servers behind a jump host, without an admin machine", functio
     before(async () => {
         await user.start(machines.key);
         user.knows("jump", await servers.start(), "User admin");
-        await Promise.all([11, 12, 13].map(newServer));
+        await Promise.all(numbers.map(newServer));
     });
 
     after(async () => {
@@ -66,7 +69,7 @@ describe("minimal servers behind a jump host, without an admin machine", functio
     });
 
     it("lose the worker in the update that replaces the dead control plane", async () => {
-        await up({ withoutNodes: ["worker-1"], "hosts.control-plane-1": await newServer(21) });
+        await up({ withoutNodes: ["worker-1"], ...(await replacementOf(1)) });
 
         await isWhole(from);
         await isClear(machines, 30);
@@ -76,7 +79,7 @@ describe("minimal servers behind a jump host, without an admin machine", functio
         it(`keep their data when control-plane-${number} is killed and replaced`, async () => {
             await machines.kill(10 + number);
 
-            await up({ [`hosts.control-plane-${number}`]: await newServer(20 + number) });
+            await up(await replacementOf(number));
 
             await isWhole(from);
         });
@@ -103,7 +106,7 @@ describe("minimal servers behind a jump host, without an admin machine", functio
         const text = await user.types("tar --extract --to-stdout --file logs.tar.gz").succeeds();
         const ofState = needlesOf(JSON.parse(await cli("pulumi stack export --show-secrets")));
         const ofMachine = await machines.on(
-            21,
+            numbers[0],
             `find /etc/kubernetes/pki -name '*.key' -exec sed -n 2p {} ';'
             grep -rhoP '(secret"?: *"?|auth_pass )\\K[\\w+/]+' /etc/kubernetes/pulumi-kubeadm-encryption /etc/keepalived/keepalived.conf`,
         );
@@ -123,7 +126,7 @@ describe("minimal servers behind a jump host, without an admin machine", functio
     it("are reset by destroy", async () => {
         await cli("destroy --yes");
 
-        await Promise.all([21, 22, 23].map((number) => isClear(machines, number)));
+        await Promise.all(numbers.map((number) => isClear(machines, number)));
     });
 
     it("make a cluster of a single server", async () => {
@@ -136,6 +139,36 @@ describe("minimal servers behind a jump host, without an admin machine", functio
         await nodesAre(["control-plane-1"], defaultKubernetes);
         assert.equal(await cli("ssh control-plane-1 uname -n"), "m40\n");
         await cli("status");
+    });
+
+    it("run Helm and a repair on that single server", async () => {
+        writeIn(user.folder, "shop/Chart.yaml", "{apiVersion: v2, name: shop, version: 1.0.0}");
+        writeIn(user.folder, "shop/templates/shop.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}");
+        await user.types("tar -czf shop.tgz shop").succeeds();
+
+        await up({ charts: [{ name: "shop", file: "shop.tgz" }] }, "single");
+        await kubectl("delete --namespace kube-system configmap pulumi-kubeadm");
+        await cli("repair --yes");
+
+        assert.equal(await kubectl("get configmap shop --output name"), "configmap/shop\n");
+        await kubectl("get --namespace kube-system configmap pulumi-kubeadm");
+        await cli("destroy --yes");
+    });
+
+    it("get external etcd from an inventory, and replace its dead first member", async () => {
+        await Promise.all([51, 52, 53].map(newServer));
+        const inventory = "[kube_control_plane]\nsrv40\n[etcd]\nsrv[51:53]\n[all:vars]\nansible_user=admin\n";
+        writeIn(user.folder, "hosts.ini", inventory);
+        await user.types("rm Pulumi.single.yaml; chmod -x hosts.ini").succeeds();
+        await cli(`init external --inventory hosts.ini ${setFlags({})}`);
+        await cli("up --merge-kubeconfig");
+        await kubectl("create secret generic before");
+        await machines.kill(51);
+
+        await up({ "hosts.etcd-1": await newServer(54) }, "external");
+
+        assert.equal(await kubectl("get secrets --output name"), "secret/before\n");
+        await waitFor("a healthy status", 120, () => cli("status"));
         await cli("destroy --yes");
     });
 });
@@ -144,6 +177,11 @@ async function newServer(number: number): Promise<ExistingMachine> {
     const machine = await servers.make(number);
     user.knows(`srv${number}`, machine, "ProxyJump jump");
     return machine;
+}
+
+async function replacementOf(controlPlane: number): Promise<Settings> {
+    numbers[controlPlane - 1] = 20 + controlPlane;
+    return { [`hosts.control-plane-${controlPlane}`]: await newServer(20 + controlPlane) };
 }
 
 /** Containers need settings that servers do not, and have no internet. */
@@ -160,8 +198,8 @@ function kubectl(args: string): Promise<string> {
     return user.types(`kubectl ${args}`).succeeds();
 }
 
-async function up(settings: Settings): Promise<void> {
-    user.edits("prod", settings);
+async function up(settings: Settings, stack = "prod"): Promise<void> {
+    user.edits(stack, settings);
     await cli("up --yes");
 }
 
