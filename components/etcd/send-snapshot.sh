@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Copies an etcd snapshot to the machine that restores it. Runs on the user's computer.
-: "${SNAPSHOT_FILE:?}"
+# SNAPSHOT_FILE is empty if Pulumi recreates this step only because that machine is replaced after the restore.
+: "${SNAPSHOT_FILE?}"
 
 main() {
-  if [[ ${1:-} == delete ]]; then
+  if [[ ${1:-} == delete || -z $SNAPSHOT_FILE ]]; then
     return
   fi
   phase "uploading $SNAPSHOT_FILE"

@@ -210,6 +210,12 @@ describe("the scripts for the operator's computer, on macOS", () => {
         assert.deepEqual([status, stderr, logged("sent")], [0, "", "the data"]);
     });
 
+    it("send nothing to a machine that is replaced after a restore", () => {
+        install("ssh", "exit 255");
+
+        assert.deepEqual(run("send-snapshot", { SNAPSHOT_FILE: "" }, "create"), { status: 0, stdout: "", stderr: "" });
+    });
+
     it("report once that a snapshot could not be sent", () => {
         install("ssh", "exit 255");
 
