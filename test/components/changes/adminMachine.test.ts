@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { gunzipSync } from "node:zlib";
-import type { ClusterOutputs } from "../../../cli/stack/cluster";
 import { parseCluster } from "../../../cli/stack/parseCluster";
 import { KubeadmCluster, type KubeadmClusterArgs } from "../../../components";
 import { configuredProgram } from "../../support/configuredProgram";
@@ -80,7 +79,7 @@ describe("a cluster without an admin machine", () => {
 
         await stack.up({ virtualAddress: undefined });
 
-        const { endpoint, kubeconfig, machines, knownHosts = "" } = parseCluster(stack.state.outputs as ClusterOutputs);
+        const { endpoint, kubeconfig, machines, knownHosts = "" } = parseCluster(stack.state.outputs);
         assert.equal(endpoint, "10.0.0.9:6443");
         assert.match(kubeconfig, /server: https:\/\/srv\.example\.com:6443/);
         assert.deepEqual(
