@@ -95,11 +95,8 @@ async function approvedPlan(request: UpdateRequest, opts: pulumi.InvokeOptions):
         await verifyAdoption(config, after, given, opts);
     }
     if (after.rotation !== undefined && positionOf(after.rotation) > positionOf(before.rotation ?? neverRotated)) {
-        for (const line of await rotationWarnings(
-            after.rotation,
-            { ...state, admin: approval.live?.via ?? state.admin },
-            opts,
-        )) {
+        const reachable = { ...state, admin: approval.live?.via ?? state.admin };
+        for (const line of await rotationWarnings(after.rotation, reachable, opts)) {
             await advise(line, opts.parent);
         }
     }
@@ -146,12 +143,9 @@ async function validChange(
         ...(keyPlan.record && { rotation: keyPlan.record.to }),
     };
     const stepsAtOnce = Number(process.env["PULUMI_NODEJS_PARALLEL"]) || Infinity;
-    throwAll(
-        "this change",
-        before === undefined || before.platform === after.platform
-            ? adminMachineRules(Object.keys(resources), after)
-            : [],
-    );
+    if ((before ?? after).platform === after.platform) {
+        throwAll("this change", adminMachineRules(Object.keys(resources), after));
+    }
     throwAll("this change", [...snapshot.problems, ...validateUpdate(last.facts, after, stepsAtOnce)]);
     const progress = {
         hasClaims: hasClaims(resources, prefix),

@@ -1,7 +1,7 @@
 /*
  * Saves two scripts as files:
  * - join.sh, on each worker, runs `kubeadm join`.
- * - admit.sh, on the machine that runs kubectl, creates a worker's bootstrap token or removes the worker.
+ * - admit.sh, on the admin machine if there is one, creates a worker's bootstrap token or removes the worker.
  *
  * The workers' Command resources only call these files. Their inputs therefore stay small, and do not change with the
  * cluster's settings or this package's version.

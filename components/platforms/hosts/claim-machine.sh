@@ -57,6 +57,7 @@ take_machine() {
   [[ -n $claimed_by ]] || refuse_used_machine
   refuse_read_only_system
   install_missing_packages
+  # Without the `ip` command, the first call could not check anything.
   [[ -n $had_ip ]] || await_address
   put_file "$machine_of" 0644 "$CLUSTER"$'\n'"$IDENTITY"$'\n'"$NODE"
 }
