@@ -26,9 +26,9 @@ const patterns = [
     /(&Container\{Name:[^,]*,Image:[^,]*,Command:).*?(?=,WorkingDir:)/g,
     /(Using certificate key:\s+|auth_pass +)\S+/g,
     new RegExp(String.raw`(--[\w-]{0,40}${secretWord} +)${value}`, "gi"),
-    // After "failed to fetch token:" comes the cause of the error.
+    // After "failed to fetch token:" comes the cause of the error, and after a type in a URN the resource's name.
     new RegExp(
-        String.raw`((?:${secretWord}|[-_]secret|"secret|\bauth)[\\"']* ?[:=] *)(?!true\b|false\b|(?:PrivateKey|RandomPassword)::)(?<!fetch (?:\w+ )?token: *)${value}`,
+        String.raw`((?:${secretWord}|[-_]secret|"secret|\bauth)[\\"']* ?[:=] *)(?!true\b|false\b|(?:PrivateKey|RandomPassword)::)(?<!fetch (?:\w+ )?token: *|index/\w+:\w+:)${value}`,
         "gi",
     ),
 ];
