@@ -12,7 +12,7 @@ import type { ScriptFolder } from "../../../support/scriptFolder";
 /** Only worker-1 responds, with a stopped kubelet. Repairs are recorded and fail, which skips the wait for recovery. */
 const ssh = String.raw`#!/usr/bin/env bash
 if grep -E '\b(DO|TARGET)=' >>"$FOLDER/repairs"; then exit 1; fi
-[[ $* == *worker-1* ]] || exit 255
+[[ $* == *worker-1* ]] || { echo "No route to host" >&2; exit 255; }
 printf 'service\tkubelet\tinactive\t-\t1.37.1\nrecord\t4\nend\n'
 `;
 
@@ -78,7 +78,7 @@ describe("pulumi-kubeadm repair of a file that a step writes", () => {
         checkout.write("state", exportedState(component, prepare));
         checkout.stub(
             "ssh",
-            String.raw`[[ $* == *worker-1* ]] || exit 255; printf 'record\t4\nfile\tchanged\t/etc/containerd/config.toml\nend\n'`,
+            String.raw`[[ $* == *worker-1* ]] || { echo "No route to host" >&2; exit 255; }; printf 'record\t4\nfile\tchanged\t/etc/containerd/config.toml\nend\n'`,
         );
         // The update fails, which skips the wait for recovery.
         checkout.stub(
