@@ -14,9 +14,9 @@ const extras =
 /** Servers with Debian's minimal packages, which this computer reaches only through a jump host without sudo. */
 export class MinimalServers {
     readonly machines: ExistingMachines;
-    /** Relays Debian's repository into the machines' network. */
-    private readonly repository = createServer(({ url = "" }, response) => {
-        const curl = spawn("curl", ["--fail", "--silent", "--location", `http://deb.debian.org${url}`]);
+    /** A proxy for apt, because the machines' network has no route to their repositories. */
+    private readonly aptProxy = createServer(({ url = "" }, response) => {
+        const curl = spawn("curl", ["--fail", "--silent", "--location", "--proto", "=http,https", "--url", url]);
         const chunks: Buffer[] = [];
         curl.stdout.on("data", (chunk: Buffer) => chunks.push(chunk));
         curl.on("close", (code) => {
@@ -37,7 +37,7 @@ export class MinimalServers {
         await startDocker();
         await this.machines.start();
         const machine = await this.machines.make(jumpHost);
-        await once(this.repository.listen(aptPort, `${this.network}.1`), "listening");
+        await once(this.aptProxy.listen(aptPort, `${this.network}.1`), "listening");
         await this.machines.on(
             jumpHost,
             `${defaultSshd}
@@ -53,9 +53,7 @@ export class MinimalServers {
             number,
             `${defaultSshd}
             ip route add blackhole ${this.network}.1
-            rm -f /etc/apt/sources.list.d/*
-            echo 'deb http://${this.network}.${jumpHost}:${aptPort}/debian bookworm main' >/etc/apt/sources.list
-            echo 'deb http://${this.network}.${jumpHost}:${aptPort}/debian-security bookworm-security main' >>/etc/apt/sources.list
+            echo 'Acquire::http::Proxy "http://${this.network}.${jumpHost}:${aptPort}";' >/etc/apt/apt.conf.d/99proxy
             systemctl stop dbus.socket dbus
             DEBIAN_FRONTEND=noninteractive apt-get purge --yes --auto-remove ${extras} </dev/null`,
         );
@@ -63,7 +61,7 @@ export class MinimalServers {
     }
 
     async stop(): Promise<void> {
-        this.repository.close();
+        this.aptProxy.close();
         await this.machines.stop();
     }
 }
