@@ -23,8 +23,7 @@ export function throwAll(subject: string, problems: readonly string[]): void {
 }
 
 /** Joins names with commas. A long list ends with the number of names that are left out. */
-export function listInShort(names: readonly string[]): string {
-    const shown = 12;
+export function listInShort(names: readonly string[], shown = 12): string {
     return names.slice(0, shown).join(", ") + (names.length > shown ? ` and ${names.length - shown} more` : "");
 }
 

@@ -1,5 +1,6 @@
 /* Lists a cluster's machines, including those of a failed update, which the stack's outputs do not have. */
 import { join } from "node:path";
+import { knownHostLine, sshDestination } from "../../base/sshLogin";
 import { didYouMean } from "../../base/names";
 import type { ExportedResource } from "./cluster";
 import { temporaryFolder, writeClusterFiles } from "./clusterFiles";
@@ -96,18 +97,14 @@ function commandLogin({ type, inputs }: ExportedResource): StepLogin[] {
         return [];
     }
     const { proxy } = connection;
-    const destinationOf = ({ user = "root", host, port = 22 }: Connection): string =>
-        port === 22 ? `${user}@${host}` : `ssh://${user}@${host}:${port}`;
-    const knownHost = ({ host, port = 22, hostKey = "" }: Connection): string =>
-        `${port === 22 ? host : `[${host}]:${port}`} ${hostKey}`;
     return [
         {
             name: connection.host,
-            destination: destinationOf(connection),
+            destination: sshDestination(connection),
             key: connection.privateKey ?? "",
-            bastion: proxy ? destinationOf(proxy) : "",
+            bastion: proxy ? sshDestination(proxy) : "",
             bastionKey: proxy?.privateKey ?? "",
-            knownHosts: [connection, ...(proxy ? [proxy] : [])].map(knownHost).join("\n"),
+            knownHosts: [connection, ...(proxy ? [proxy] : [])].map(knownHostLine).join("\n"),
         },
     ];
 }

@@ -1,9 +1,9 @@
+import { knownHostLine, sshDestination } from "../../base/sshLogin";
 import type { ClusterAccess, MachineAccess } from "../../components/cluster/access";
 import type { Cluster, ClusterMachine, ClusterOutputs, Connections, Login } from "./cluster";
 import { parseSshCommands } from "./sshCommands";
 
 const accessVersion: ClusterAccess["version"] = 1;
-const sshPort = 22;
 
 /** Thrown if the stack's outputs are incomplete, because its first `pulumi up` has not finished. */
 export class IncompleteClusterError extends Error {
@@ -53,7 +53,7 @@ function fromAccess(access: ClusterAccess): Connections {
     });
     const knownHosts = [access.machines, jumpHost ?? []]
         .flat()
-        .map(({ host, port, hostKey }) => `${port === sshPort ? host : `[${host}]:${port}`} ${hostKey}\n`)
+        .map((hop) => `${knownHostLine(hop)}\n`)
         .join("");
     return { kubeconfig, machines, loginKey, adminKey, knownHosts, bucket, mirror, prefix };
 }
@@ -61,7 +61,7 @@ function fromAccess(access: ClusterAccess): Connections {
 function loginOf({ user, host, port, key }: Omit<MachineAccess, "name" | "role">, loginKey: string): Login {
     const loginFile = loginKey === "" ? undefined : "login-key";
     return {
-        destination: port === sshPort ? `${user}@${host}` : `ssh://${user}@${host}:${port}`,
+        destination: sshDestination({ user, host, port }),
         keyFile: key === "adminKey" ? "admin-key" : loginFile,
     };
 }

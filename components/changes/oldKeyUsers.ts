@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import { listInShort } from "../../base/problems";
 import type { Rotation } from "../../config/values/rotation";
 import { askMachine } from "../machine/askMachine";
 import { Script } from "../machine/script";
@@ -33,10 +34,9 @@ export function oldKeyUsers(phase: "sign" | "finish", output: string): string[] 
     }
     const pattern = phase === "sign" ? /^pod (\S+) (\S+) .*kube-api-access-/gm : /^token (\S+) (\S+)/gm;
     const names = [...output.matchAll(pattern)].flatMap(([, name = "", time = ""]) => (time < published ? [name] : []));
-    const more = names.length > mostNames ? ` and ${names.length - mostNames} more` : "";
     const advice =
         phase === "sign"
             ? "the following pods started before the new CA was published; before you continue, restart those that call the Kubernetes API"
             : "the tokens in the following Secrets were signed by the old key, and will stop working; recreate the Secrets before you continue";
-    return names.length === 0 ? [] : [`rotation: ${advice}: ${names.slice(0, mostNames).join(", ")}${more}`];
+    return names.length === 0 ? [] : [`rotation: ${advice}: ${listInShort(names, mostNames)}`];
 }

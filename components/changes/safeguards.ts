@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { versionsOf } from "../../config/software";
-import { throwAll } from "../../base/problems";
+import { listInShort, throwAll } from "../../base/problems";
 import type { ClusterConfig } from "../../config/clusterConfig";
 import type { SnapshotContent } from "../etcd/snapshotContent";
 import { type Fingerprints, lostKeysProblem, trustedKeyNames } from "../pki/fingerprints";
@@ -160,12 +160,9 @@ function approveDeletions(update: Update, live: LiveCluster, isPreview: boolean)
 function repeatWarnings({ before, after }: Transition): string[] {
     const done = carriedOut(before);
     const repeats = requestsOf(before, after).filter((request) => done.includes(request));
-    const more = repeats.length > 3 ? ` and ${repeats.length - 3} more` : "";
     return repeats.length === 0
         ? []
-        : [
-              `this update repeats an earlier request (${repeats.slice(0, 3).join(", ")}${more}); check that the stack file is current`,
-          ];
+        : [`this update repeats an earlier request (${listInShort(repeats, 3)}); check that the stack file is current`];
 }
 
 function newContainerd({ before, after }: Transition): string | undefined {

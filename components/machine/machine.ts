@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { types } from "@pulumi/command";
+import { knownHostLine, sshDestination, sshPort } from "../../base/sshLogin";
 
 /** What a machine is used for. Only control planes and workers become Kubernetes nodes. */
 export type Role = "control-plane" | "worker" | "etcd" | "load-balancer" | "bastion";
@@ -13,7 +14,7 @@ export type Connection = types.input.remote.ConnectionArgs & {
 /** One SSH hop: the machine itself or its bastion. */
 type SshHop = Pick<Connection, "user" | "host" | "port" | "hostKey">;
 
-export const sshPort = 22;
+export { sshPort };
 
 /** A machine that is reachable over SSH. It becomes a node when its kubelet joins the cluster. */
 export interface Machine {
@@ -63,18 +64,16 @@ export function knownHosts(machines: readonly Pick<Machine, "connection">[]): pu
     return pulumi.all(hops.map(knownHost)).apply((lines) => [...new Set(lines)].map((line) => `${line}\n`).join(""));
 }
 
-/** The known_hosts line for one machine, in the format described in sshd(8). */
+/** `knownHostLine` for Pulumi inputs. */
 export function knownHost({ host, port, hostKey }: SshHop): pulumi.Output<string> {
     return pulumi
         .all([host, port ?? sshPort, hostKey])
-        .apply(([name, number, key]) => `${number === sshPort ? name : `[${name}]:${number}`} ${key}`);
+        .apply(([name, number, key]) => knownHostLine({ host: name, port: number, hostKey: key }));
 }
 
-/** The destination argument for ssh: `user@host` or `ssh://user@host:port`. */
+/** `sshDestination` for Pulumi inputs. */
 export function loginOf({ user, host, port }: Pick<SshHop, "user" | "host" | "port">): pulumi.Output<string> {
     return pulumi
         .all([user ?? "root", host, port ?? sshPort])
-        .apply(([name, machine, number]) =>
-            number === sshPort ? `${name}@${machine}` : `ssh://${name}@${machine}:${number}`,
-        );
+        .apply(([name, machine, number]) => sshDestination({ user: name, host: machine, port: number }));
 }

@@ -1,4 +1,5 @@
 import { IPv4 } from "ipaddr.js";
+import { listInShort } from "../../../base/problems";
 import { isDualStack } from "../../../base/subnet";
 import { ipv6AddressProblem } from "../../../config/rules/dualStack";
 import { apiServerPort } from "../../../base/ports";
@@ -211,8 +212,7 @@ function duplicateProblems({ hosts: given }: ClusterConfig): string[] {
         return [...groups.values()]
             .filter(({ length }) => length > 1)
             .map(([first = "", ...others]) => {
-                const names =
-                    others.slice(0, 5).join(", ") + (others.length > 5 ? ` and ${others.length - 5} more` : "");
+                const names = listInShort(others, 5);
                 return `hosts: ${names} ${others.length === 1 ? "has" : "have"} the same ${title} as ${first}`;
             });
     };
